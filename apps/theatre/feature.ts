@@ -56,6 +56,7 @@ export const theatre: Feature<
     const { LiveVenue } = await import("./site/live-venue.ts");
     return (await LiveVenue.of(cluster, directory, publicUrl, brand).refresh()).name;
   },
+  reports: async () => (await import("./reports/theatre-reports.ts")).theatreReports,
   screens: "theatre",
   apiGroups: theatreApiGroups,
   commands,

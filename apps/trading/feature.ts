@@ -54,6 +54,7 @@ export const trading: Feature<
   statementLines: exchangeStatementLines,
   units: [marketUnit],
   feed: async (setup) => (await import("./feed/trading-feed.ts")).tradingFeed(setup),
+  reports: async () => (await import("./reports/trading-reports.ts")).tradingReports,
   screens: "trading",
   apiGroups: tradingApiGroups,
   commands,

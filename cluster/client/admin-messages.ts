@@ -125,11 +125,23 @@ export interface NodeStatus extends ClusterStatus {
   readonly history?: HistoryFigures | undefined;
   /** Absent without a continuous backup. */
   readonly backup?: BackupFigures | undefined;
+  /** Absent without `--publish`. */
+  readonly publishing?: PublishFigures | undefined;
   /** Background tasks that fail now; absent in earlier builds. */
   readonly failingTasks?: readonly TaskFailure[];
   readonly lastIndex: number;
   readonly commitIndex: number;
   readonly appliedIndex: number;
+}
+
+/** Progress of `--publish`, as one node knows it. While another node writes, it learns of that every few seconds. */
+export interface PublishFigures {
+  /** Position up to which all events are published. */
+  readonly position: number;
+  /** Applied commands after that position. */
+  readonly lag: number;
+  /** Time for which the oldest of them has waited. */
+  readonly lagSeconds: number;
 }
 
 /** State of the continuous backup, as one node knows it. The leader's is the most recent. */

@@ -109,6 +109,12 @@ groups:
         annotations:
           summary: "the history of {{ $labels.instance }} is {{ $value }} commands behind"
           description: "The history catches up when the load drops. See docs/operating/storage-and-history.md#consistency"
+      - alert: LockstepPublishingLags
+        expr: min by (cluster, partition) (lockstep_publish_lag_seconds) > 60
+        for: 5m
+        annotations:
+          summary: "--publish is {{ $value }} s behind"
+          description: "`lockstep status` names the cause. Trading goes on. See docs/operating/sql-and-reports.md#operate-it"
       - alert: LockstepHistoryDamaged
         expr: lockstep_history_damaged == 1
         for: 1h

@@ -14,6 +14,7 @@ export function withoutAddresses(
     links: undefined,
     effects: undefined,
     backup: undefined,
+    publishing: undefined,
     failingTasks: undefined,
   };
 }

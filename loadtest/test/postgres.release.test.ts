@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { besidePostgres } from "../bench/postgres/postgres-comparison.ts";
-import { postgresFolder } from "../bench/postgres/postgres-server.ts";
+import { postgresFolder } from "@lockstep/test-kit/processes/postgres-server";
 import { hotTransfers } from "../framework/transfers.ts";
 import { Workplace } from "../workplace.ts";
 

@@ -1,6 +1,7 @@
 import type {
   NodeAddress,
   NodeStatus,
+  PublishFigures,
   StateDigest,
   TaskFailure,
 } from "@lockstep/cluster/client/admin-messages";
@@ -135,6 +136,7 @@ export function statusText(
     textTable(head, rows),
     ...lines,
     ...backupLines(up),
+    ...publishLines(up),
     ...releaseLines(up),
     ...buildLines(up),
     ...optionWarnings(up),
@@ -159,6 +161,21 @@ function backupLines(nodes: readonly NodeStatus[]): string[] {
     return problem === undefined ? [] : `WARNING: the backup fails on node ${nodeId}: ${problem}`;
   });
   return [`backup: ${reach}, lag ${backup.lagSeconds} s, ${verified}`, ...warnings];
+}
+
+/** Any node may be the one that publishes, so the one that is furthest counts. */
+export function publishingOf(nodes: readonly NodeStatus[]): PublishFigures | undefined {
+  return nodes
+    .flatMap(({ publishing }) => publishing ?? [])
+    .toSorted((one, other) => other.position - one.position)
+    .at(0);
+}
+
+function publishLines(nodes: readonly NodeStatus[]): string[] {
+  const figures = publishingOf(nodes);
+  if (figures === undefined) return [];
+  const { position, lag, lagSeconds } = figures;
+  return [`published: up to position ${position}, lag ${lag} commands, ${Math.round(lagSeconds)} s`];
 }
 
 /** Leaves out the backup and the keyring, which have lines of their own, also for nodes of earlier builds. */

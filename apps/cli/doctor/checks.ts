@@ -3,7 +3,7 @@ import {
   EMPTY_CLUSTER_ADVICE,
   FAILING,
   isEmptyNode,
-  otherFailingTasks,
+  otherFailingTasks, publishingOf,
 } from "../connection/cluster-status.ts";
 import {
   CLOCKS_FAR_APART,
@@ -44,6 +44,7 @@ const CLOCK_OFFSET_MS_MAX = 1_000;
 /** Below this, the file limit lowers the number of HTTP connections (gateway/limits.ts). */
 const OPEN_FILES_MIN = 32_768;
 const SYNC_MS_MAX = 10;
+const PUBLISH_LAG_SECONDS_MAX = 60;
 const BACKUP_LAG_SECONDS_MAX = 30;
 const VERIFIED_DAYS_MAX = 2;
 const DAY_MS = 86_400_000;
@@ -74,7 +75,7 @@ const CHECKS: Readonly<Record<string, readonly Rule[]>> = {
   keyring: [eachNode(keyring)],
   versions: [inactiveVersions],
   backup: [eachNode(backupLag), backupVerification],
-  tasks: [failingTasks],
+  tasks: [failingTasks, publishLag],
 };
 
 function eachNode(judge: (node: ExaminedNode, nowMs: number) => Finding | undefined): Rule {
@@ -136,6 +137,13 @@ function failingTasks({ nodes }: Examination): Finding[] {
         nodeIds: [node.nodeId],
       })),
   );
+}
+
+function publishLag({ nodes }: Examination): Finding[] {
+  const { lag = 0, lagSeconds = 0 } = publishingOf(nodes) ?? {};
+  if (lagSeconds <= PUBLISH_LAG_SECONDS_MAX) return [];
+  const problem = `--publish is ${lag} commands and ${Math.round(lagSeconds)} s behind`;
+  return [warning(problem, "unless it is catching up, check the load of its database or NATS servers")];
 }
 
 function unexamined({ deployment }: ExaminedNode): Finding | undefined {

@@ -40,7 +40,7 @@ const ONLY_IN_FIRST = [
     `assets account my-accounts deposit credit-deposit withdraw transfer pay-outs hold-funds release-funds issue-asset redeem-asset
     set-withdrawal-limit withdrawal-limits approve-withdrawal request-withdrawal approve-withdrawal-request
     reverse-deposit cancel-withdrawal resolve-withdrawal withdrawals waiting-withdrawals check-withdrawal erase-destinations
-    account-blocks charge-account pay-debts write-off-debt debts all-debts demo`,
+    account-blocks charge-account pay-debts write-off-debt debts all-debts demo retired-asset`,
   ),
   ...under("exchange", "order-fields"),
   ...under(
@@ -97,6 +97,7 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
     joins: {
       "accounts.balances": sumsBy("assetId", "balances"),
       "accounts.balance": sums,
+      "accounts.statement-accounts": sumsBy("accountId", "accounts"),
       "accounts.held-funds": rowsOfAll("holds"),
       "exchange.markets": rowsById("markets", "marketId"),
       "exchange.open-orders": rowsOfAll("orders"),
@@ -134,6 +135,7 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       "accounts.balances": sumsByAsset("balances"),
       "accounts.conservation": sumsByAsset("assets"),
       "accounts.list-holders": ofOneLog,
+      "accounts.statement-assets": ofOneLog,
       "accounts.open-account": copied(register),
       "accounts.suspend-account": inAll(anyOfAll),
       "accounts.set-block": inAll(anyOfAll),

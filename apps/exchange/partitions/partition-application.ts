@@ -63,6 +63,7 @@ export function partitionOf(whole: Application, module: string): Application {
     linkTargets: partitionTargets,
     subjects,
     units,
+    reports: whole.reports ?? [],
     ...(roles === undefined ? {} : { roles }),
     ...(labelOf === undefined ? {} : { labelOf }),
     ...(report === undefined ? {} : { report }),

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { partitionBackup } from "@lockstep/host/features/backup/backup-address";
+import { mapPostgresUrl, schemaOf } from "@lockstep/host/features/publish/postgres/postgres-address";
 import { linkName } from "./partition-links.ts";
 
 /**
@@ -11,7 +12,10 @@ export function nodeArguments(given: readonly string[]): string[] {
   if (at < 0) return [...given]; // Another process of its partition starts this node.
   const isOneWord = given[at]!.includes("=");
   const partition = Number(isOneWord ? given[at]!.split("=")[1] : given[at + 1]);
-  const others = withOwnBackup(withOwnLog(given.toSpliced(at, isOneWord ? 1 : 2), partition), partition);
+  const others = [withOwnLog, withOwnBackup, withOwnSchema].reduce(
+    (words, withOwn) => withOwn(words, partition),
+    given.toSpliced(at, isOneWord ? 1 : 2),
+  );
   const has = (option: string): boolean => others.some((each) => each === option || each.startsWith(`${option}=`)); // prettier-ignore
   return [
     ...(has("--data") ? [] : ["--data", join("data", linkName(partition))]),
@@ -37,4 +41,9 @@ function withOwnBackup(given: readonly string[], partition: number): string[] {
       ? partitionBackup(each, partition)
       : each.replace(/(?<=^--backup=).+/, (url) => partitionBackup(url, partition)),
   );
+}
+
+/** Gives the partition a schema in the database of `--publish`: `lockstep_2` for the second. */
+function withOwnSchema(given: readonly string[], partition: number): string[] {
+  return mapPostgresUrl(given, (url) => url.searchParams.set("schema", `${schemaOf(url)}_${partition}`));
 }

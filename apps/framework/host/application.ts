@@ -40,6 +40,7 @@ import { isOfPackage } from "./node/versions/package-contracts.ts";
 import type { FeatureDemo } from "./ports/demo-data.ts";
 import type { EffectsLoader } from "./ports/effect-functions.ts";
 import type { TextMailer } from "./ports/mailer.ts";
+import type { ReportsLoader } from "./ports/reports.ts";
 
 /**
  * An application: everything that a cluster runs, as one value. Its module exports it as `application`; node, gateway and
@@ -96,6 +97,8 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
   readonly commands?: readonly CommandGroup[];
   /** Kinds of things whose names and decimals requests may have, beside assets. */
   readonly units?: readonly (Unit | WordingUnit)[];
+  /** Loaders of its features' reports. */
+  readonly reports?: readonly ReportsLoader[];
   /** Makes the mailer for sign-in codes; `defineApplication` takes it from a feature, such as `email`. */
   readonly mailer?: NonNullable<Feature["mailer"]>;
   /** Demo data that fills a new cluster, except in production or with `--no-demo`. */
@@ -221,6 +224,8 @@ export interface Feature<
   readonly commands?: CommandGroup;
   /** Kinds of things whose names and decimals its requests may have. */
   readonly units?: readonly (Unit | WordingUnit)[];
+  /** Loads its views for PostgreSQL, which `lockstep export` also writes as CSV. Its events get their tables without this. */
+  readonly reports?: ReportsLoader;
   /** Loads its channels of the WebSocket feed. */
   readonly feed?: FeedLoader;
   /** Names of the feed's channels that it opens to clients without a key, such as `book`. */

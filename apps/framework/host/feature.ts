@@ -109,6 +109,7 @@ export function defineApplication(listed: ApplicationDefinition): Application {
     apiGroups: [...all("apiGroups").flat(), ...(definition.apiGroups ?? [])],
     effects: all("effects"),
     units: all("units").flat(),
+    reports: all("reports"),
     subjects: all("subjects").flat(),
     labelOf: (entity) =>
       all("labelOf")

@@ -5,6 +5,7 @@ import { startDemoProgram } from "./features/demo/demo-program.ts";
 import { parseMailServer } from "./features/email/mail-server.ts";
 import { parseLogAddress } from "./features/jetstream/log-address.ts";
 import { withoutSecrets } from "./features/secret-arguments.ts";
+import { isPostgresUrl, parsePostgresUrl } from "./features/publish/postgres/postgres-address.ts";
 import { parseStreamAddress } from "./features/publish/stream-address.ts";
 import { parseIssuer } from "./features/sign-in/provider-options.ts";
 import { withEmail } from "./features/sign-in/with-sign-in.ts";
@@ -213,9 +214,16 @@ const publish = (): Feature => ({
   options: [
     {
       flags: "--publish <url>",
-      help: "publish every event exactly once to a JetStream stream: nats://a:4222,b:4222/lockstep; log in as for --log",
-      parse: checkedBy(parseStreamAddress),
+      help: "publish every event exactly once to PostgreSQL, postgres://user@host/database, or to a JetStream stream, nats://a:4222,b:4222/lockstep, with the login of --log",
+      parse: checkedBy((url) => (isPostgresUrl(url) ? parsePostgresUrl(url) : parseStreamAddress(url))),
       shared: "presence",
+    },
+    {
+      flags: "--publish-password-file <path>",
+      help: "file with the password for PostgreSQL; or set PGPASSWORD",
+      parse: fromHome,
+      check: ({ publish: url = "" }) =>
+        isPostgresUrl(url) ? undefined : "--publish-password-file needs --publish postgres://…",
     },
     {
       flags: "--publish-skip-after <position>",

@@ -6,7 +6,7 @@ import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { defineExtension, personal, utf8 } from "@lockstep/host/extension";
 import { access, accounts, defineApplication, email } from "@lockstep/host/features";
-import { revealedMessage } from "@lockstep/host/features/publish/event-publisher";
+import { revealedMessage } from "@lockstep/host/features/publish/stream-message";
 import { revealedMoment } from "@lockstep/host/history/time-machine/revealed-past";
 import { expect, test } from "vitest";
 import { theatre } from "../feature.ts";

@@ -1,6 +1,6 @@
 import type { NodeCore, NodeParts } from "../node-parts.ts";
 import type { ClusterStatus, LeaderState } from "@lockstep/domain/contract/cluster-port";
-import type { BackupFigures, HistoryFigures, NodeStatus } from "../../client/admin-messages.ts";
+import type { BackupFigures, HistoryFigures, PublishFigures, NodeStatus } from "../../client/admin-messages.ts";
 import { MemberRole } from "../../client-protocol/frame.ts";
 import { effectFigures } from "../../effects/effect-listing.ts";
 import { limits } from "../../limits.ts";
@@ -34,6 +34,8 @@ export class NodeReport {
   history: () => HistoryFigures | undefined = () => undefined;
   /** Set by the process that keeps a continuous backup. */
   backup: () => BackupFigures | undefined = () => undefined;
+  /** Set by the process that publishes events. */
+  publishing: () => PublishFigures | undefined = () => undefined;
   readonly tasks: TaskHealth = new TaskHealth();
   /** Added by the parts of the process that replay the log, or keep a copy of it. */
   readonly retirementChecks: RetirementCheck[] = [];
@@ -133,6 +135,7 @@ export class NodeReport {
       snapshot: snapshots?.last,
       history: this.history(),
       backup: this.backup(),
+      publishing: this.publishing(),
       failingTasks: this.tasks.failures,
       lastIndex: raft.lastIndex,
       commitIndex: raft.commitIndex,

@@ -100,6 +100,15 @@ export class BalanceRows {
     return this.makeRow(this.records.of(accountId));
   }
 
+  /** Lists the accounts that have a row, by id. For queries only. */
+  accountsAfter(accountId: number, countMax: number): number[] {
+    const accountIds: number[] = [];
+    for (const { key } of this.table.range({ from: [accountId + 1], to: [Number.MAX_SAFE_INTEGER] })) {
+      if (accountIds.push(key[0] as number) === countMax) break;
+    }
+    return accountIds;
+  }
+
   /** Makes the rows of the changed accounts. */
   writeRows(): void {
     this.records.writeRows((account) => this.table.set([account.accountId], this.makeRow(account)));

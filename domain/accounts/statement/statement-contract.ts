@@ -1,9 +1,10 @@
+import { Role } from "../../contract/context.ts";
 import { assetsMax } from "../accounts-limits.ts";
 import { accountsRejections } from "../accounts-rejections.ts";
 import { extensionName } from "../custody/custody-definitions.ts";
 import { origin } from "../funding/funding-definitions.ts";
 import { defineContract } from "../../contract/define-contract.ts";
-import { bool, enumOf, enumeration, group, i53, optional, since, u32, u53 } from "../../contract/fields.ts";
+import { ascii, bool, enumOf, enumeration, group, i53, optional, since, u8, u32, u53 } from "../../contract/fields.ts";
 import {
   completeSinceUs,
   cursor,
@@ -39,7 +40,7 @@ export const statementContract = defineContract({
   name: "statement",
   partOf: "accounts",
   schemaId: 11,
-  version: 2,
+  version: 3,
   doc: "Every change of an account's money, with its reason and the balance after it.",
   enums: {
     StatementReason: enumeration(
@@ -67,6 +68,29 @@ export const statementContract = defineContract({
       reply: "StatementPage",
       fields: { accountId, assetId, ...pageFields },
     },
+    StatementAccounts: {
+      id: 2,
+      since: 3,
+      doc: "Lists the accounts that have ever had money, by id, 1,000 at a time.",
+      roles: Role.Operator,
+      reply: "StatementAccountList",
+      fields: { afterId: optional(u32("last account of the previous page")) },
+    },
+    StatementAssets: {
+      id: 3,
+      since: 3,
+      doc: "Lists the assets in which an account's balance has changed. A later page may repeat some.",
+      roles: Role.Operator,
+      reply: "StatementAssetList",
+      fields: { accountId, ...pageFields },
+    },
+    RetiredAsset: {
+      id: 4,
+      since: 3,
+      doc: "Returns the code and the decimals that a retired asset had.",
+      reply: "RetiredAssetDetails",
+      fields: { assetId },
+    },
   },
   replies: {
     StatementPage: {
@@ -79,6 +103,24 @@ export const statementContract = defineContract({
         completeSinceUs,
         changes: group(PAGE_ROWS_MAX, "changes, newest first", { timeUs, ...line }),
       },
+    },
+    StatementAccountList: {
+      id: 43,
+      since: 3,
+      doc: "Accounts that have a statement.",
+      fields: { accounts: group(PAGE_ROWS_MAX, "accounts, by id", { accountId }) },
+    },
+    StatementAssetList: {
+      id: 44,
+      since: 3,
+      doc: "Assets in an account's statement.",
+      fields: { cursor, completeSinceUs, assets: group(assetsMax, "assets", { assetId }) },
+    },
+    RetiredAssetDetails: {
+      id: 45,
+      since: 3,
+      doc: "A retired asset.",
+      fields: { assetId, code: ascii(12, "its code"), decimals: u8("its decimal places") },
     },
     StatementLine: { id: 41, doc: "A change, as the history stores it.", fields: { assetId, ...line } },
     ClosingBalances: {

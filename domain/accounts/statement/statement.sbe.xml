@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Written by npm run generate from statement-contract.ts. Do not edit. -->
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="statement" id="11" version="2" description="Every change of an account's money, with its reason and the balance after it." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="statement" id="11" version="3" description="Every change of an account's money, with its reason and the balance after it." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -12,6 +12,7 @@
     <type name="u16Optional" primitiveType="uint16" presence="optional"/>
     <type name="u53Optional" primitiveType="uint64" presence="optional" maxValue="9007199254740991"/>
     <type name="ascii32Optional" primitiveType="char" length="32" presence="optional" characterEncoding="US-ASCII"/>
+    <type name="u32Optional" primitiveType="uint32" presence="optional"/>
     <composite name="groupSizeMax1000">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="1000"/>
@@ -23,14 +24,16 @@
       <type name="length" primitiveType="uint32" maxValue="455"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
-    <enum name="bool" encodingType="uint8" semanticType="Boolean">
-      <validValue name="False">0</validValue>
-      <validValue name="True">1</validValue>
-    </enum>
     <composite name="groupSizeMax65001">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="65001"/>
     </composite>
+    <type name="ascii12" primitiveType="char" length="12" characterEncoding="US-ASCII"/>
+    <type name="u8" primitiveType="uint8" maxValue="255"/>
+    <enum name="bool" encodingType="uint8" semanticType="Boolean">
+      <validValue name="False">0</validValue>
+      <validValue name="True">1</validValue>
+    </enum>
     <type name="u16" primitiveType="uint16" maxValue="65535"/>
     <type name="i53Optional" primitiveType="int64" presence="optional" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <enum name="StatementReason" encodingType="uint8">
@@ -69,6 +72,19 @@
     <field name="toUs" id="5" description="end of the time range, exclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
     <field name="cursor" id="6" description="`cursor` of the previous page; absent for the first page" type="ascii32Optional" presence="optional"/>
   </sbe:message>
+  <sbe:message name="StatementAccounts" id="2" description="Lists the accounts that have ever had money, by id, 1,000 at a time." sinceVersion="3" blockLength="4">
+    <field name="afterId" id="1" description="last account of the previous page" type="u32Optional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="StatementAssets" id="3" description="Lists the assets in which an account's balance has changed. A later page may repeat some." sinceVersion="3" blockLength="54">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="pageSize" id="2" description="maximum number of rows in the page, 1 to 1,000; 100 by default" type="u16Optional" presence="optional"/>
+    <field name="fromUs" id="3" description="beginning of the time range, inclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <field name="toUs" id="4" description="end of the time range, exclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <field name="cursor" id="5" description="`cursor` of the previous page; absent for the first page" type="ascii32Optional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="RetiredAsset" id="4" description="Returns the code and the decimals that a retired asset had." sinceVersion="3" blockLength="4">
+    <field name="assetId" id="1" description="the asset" type="u32"/>
+  </sbe:message>
   <sbe:message name="StatementPage" id="40" description="Page of an account's statement." blockLength="48">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="assetId" id="2" description="the asset" type="u32"/>
@@ -84,6 +100,23 @@
       <field name="withdrawalId" id="7" description="the withdrawal that was paid, or that came back" type="idOptional" presence="optional" sinceVersion="2"/>
       <data name="reference" id="8" description="the provider's reference of the deposit or payout; empty without one" type="utf8Max455" sinceVersion="2"/>
     </group>
+  </sbe:message>
+  <sbe:message name="StatementAccountList" id="43" description="Accounts that have a statement." sinceVersion="3" blockLength="0">
+    <group name="accounts" id="1" description="accounts, by id" dimensionType="groupSizeMax1000" blockLength="4">
+      <field name="accountId" id="1" description="the account" type="u32"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="StatementAssetList" id="44" description="Assets in an account's statement." sinceVersion="3" blockLength="40">
+    <field name="cursor" id="1" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
+    <field name="completeSinceUs" id="2" description="beginning of the known history; absent if the history is complete (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <group name="assets" id="3" description="assets" dimensionType="groupSizeMax65001" blockLength="4">
+      <field name="assetId" id="1" description="the asset" type="u32"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="RetiredAssetDetails" id="45" description="A retired asset." sinceVersion="3" blockLength="17">
+    <field name="assetId" id="1" description="the asset" type="u32"/>
+    <field name="code" id="2" description="its code" type="ascii12"/>
+    <field name="decimals" id="3" description="its decimal places" type="u8"/>
   </sbe:message>
   <sbe:message name="StatementLine" id="41" description="A change, as the history stores it." blockLength="69">
     <field name="assetId" id="1" description="the asset" type="u32"/>

@@ -1,12 +1,14 @@
 import { accountsContract } from "../accounts-contract.ts";
+import { assetsMax } from "../accounts-limits.ts";
 import {
   BalanceReason,
   type Decoder as AccountsDecoder,
   decoders as accountsDecoders,
 } from "../accounts-messages.ts";
 import type { Context } from "../../contract/context.ts";
-import { readPage, tellGap } from "../../contract/history-page.ts";
+import { PAGE_ROWS_MAX, readPage, tellGap } from "../../contract/history-page.ts";
 import {
+  type ChannelEvents,
   type EventHandler,
   type EventTime,
   type History,
@@ -29,6 +31,7 @@ import {
   type Decoder,
   decoders,
   encoders,
+  RejectionCode,
   statementCodecs,
   type StatementHandlers,
   StatementReason,
@@ -54,7 +57,7 @@ export function statementOf(lines: readonly StatementLines[]): Projection {
     open(history: History): OpenProjection {
       const book = new StatementBook(history);
       return {
-        service: statementService(new StatementQueries(history, book.byAsset)),
+        service: statementService(new StatementQueries(history, book)),
         writeRows: () => book.balances.writeRows(),
         handlers: [
           on(accountsContract, accountsDecoders.BalanceChanged, (event, at) => book.moved(event, at)),
@@ -76,7 +79,7 @@ const REASONS: Readonly<Record<Exclude<BalanceReason, typeof BalanceReason.Hold>
 /** Enters changes, and keeps each account's balance. */
 export class StatementBook {
   /** Statement lines by account. */
-  private readonly lines: OwnList;
+  readonly lines: OwnList;
   readonly byAsset: AssetLines;
   readonly balances: BalanceRows;
   private readonly closings: ClosingBalances;
@@ -151,19 +154,51 @@ export class StatementBook {
 
 class StatementQueries extends ProjectionHandlers implements StatementHandlers {
   private readonly line = new decoders.StatementLine();
+  private readonly removals: ChannelEvents;
 
   constructor(
     private readonly history: History,
-    private readonly lines: AssetLines,
+    private readonly book: StatementBook,
   ) {
     super();
+    this.removals = history.events("accounts.assets");
+  }
+
+  onStatementAccounts(query: Decoder<"StatementAccounts">, context: Context): void {
+    const accountIds = this.book.balances.accountsAfter(query.hasAfterId ? query.afterId : 0, PAGE_ROWS_MAX);
+    const accounts = accountIds.map((accountId) => ({ accountId }));
+    new encoders.StatementAccountList().reply(context).set({ accounts });
+  }
+
+  onStatementAssets(query: Decoder<"StatementAssets">, context: Context): void {
+    const assetIds = new Set<number>();
+    // No line counts as a row, so the page ends between two events, and never between the two assets of a trade.
+    const page = readPage(this.history, this.book.lines, query.accountId, query, context, (event) => {
+      assetIds.add(this.line.wrap(event.view, event.offset).assetId);
+      return false;
+    });
+    if (page === undefined) return;
+    if (assetIds.size > assetsMax) return context.reject(RejectionCode.BadLimit);
+    const reply = new encoders.StatementAssetList().reply(context);
+    if (page.cursor !== undefined) reply.cursor = page.cursor;
+    tellGap(reply, this.history);
+    for (const assetId of assetIds) reply.assets.add().assetId = assetId;
+  }
+
+  onRetiredAsset({ assetId }: Decoder<"RetiredAsset">, context: Context): void {
+    const removal = new accountsDecoders.AssetRemoved();
+    for (const { view, offset } of this.removals.newest(0)) {
+      if (removal.wrap(view, offset).assetId !== assetId) continue;
+      return void new encoders.RetiredAssetDetails().reply(context).set(removal.toObject());
+    }
+    context.reject(RejectionCode.UnknownAsset, assetId);
   }
 
   onStatement(query: Decoder<"Statement">, context: Context): void {
     const { accountId, assetId } = query;
     const isWanted = ({ view, offset }: KeptEvent): boolean =>
       this.line.wrap(view, offset).assetId === assetId;
-    const page = readPage(this.history, this.lines.of(assetId), accountId, query, context, isWanted);
+    const page = readPage(this.history, this.book.byAsset.of(assetId), accountId, query, context, isWanted);
     if (page === undefined) return;
     const reply = new encoders.StatementPage().reply(context);
     reply.accountId = accountId;

@@ -8,7 +8,7 @@ import { milliseconds, thousands } from "../report.ts";
 import type { Route } from "../route-load.ts";
 import { READY, readyFacts } from "../server-ready.ts";
 import { table } from "../table.ts";
-import { postgresFolder, PostgresServer } from "./postgres-server.ts";
+import { postgresFolder, PostgresServer } from "@lockstep/test-kit/processes/postgres-server";
 
 /** A route that runs one statement. Its parameters are the fields of the body, and then the idempotency key. */
 export interface SqlRoute {
@@ -17,6 +17,12 @@ export interface SqlRoute {
   readonly text: string;
   readonly isKeyed: boolean;
 }
+
+/**
+ * All data fits in the buffers, and no checkpoint falls into a run. `fsync` and `synchronous_commit` keep their defaults: a commit
+ * is on the disk before its reply, as in Lockstep.
+ */
+const SETTINGS = ["shared_buffers=1GB", "max_wal_size=8GB", "checkpoint_timeout=1h", "jit=off"];
 
 /** The same requests for Lockstep and for an application on PostgreSQL. */
 export interface DatabaseLoad {
@@ -51,11 +57,10 @@ const ROUNDS = 5;
 /** Makes the comparison of one load, which says what to install if PostgreSQL is missing. */
 export function besidePostgres(load: DatabaseLoad): Peers[string] {
   return async (options, bench) => {
-    const folder = postgresFolder();
-    if (folder === undefined) {
+    if (postgresFolder() === undefined) {
       return { figures: {}, text: `${load.what}: not run: apt-get install postgresql` };
     }
-    const database = await PostgresServer.start(folder, bench.workplace);
+    const database = await PostgresServer.start({ directory: bench.workplace.directory, settings: SETTINGS });
     const figures = await compare(load, database, options, bench);
     await database.stop();
     return { figures, text: comparisonText(load, figures) };

@@ -30,6 +30,7 @@ import { parseFields } from "../../input/request-fields.ts";
 import { checkDirectory } from "../../node-data/node-directory.ts";
 import { progressOf } from "../../output/progress.ts";
 import { write, writeTable } from "../../output/written-table.ts";
+import { exportReport, reportNamed } from "./report-export.ts";
 import { print, printError } from "../../output/terminal.ts";
 
 interface ExportOptions {
@@ -53,15 +54,20 @@ export function addHistoryRowsCommands(program: Command, history: Command, clust
   program
     .command("export")
     .description(
-      'write all rows of a query as CSV: export statement \'{"accountId": 1, "asset": "USD"}\' > statement.csv',
+      'write a report of the whole venue as CSV, export fills --from 2026-01-31, or all rows of a query, export statement \'{"accountId": 1, "asset": "USD"}\'',
     )
-    .argument("<query>", "name of the query: trades, fills, closed-orders, statement")
-    .argument("[json]", "its fields as JSON; lockstep contract lists them", "{}")
+    .argument("<name>", "a report, which is named like its view in PostgreSQL, or a query")
+    .argument("[json]", "the query's fields as JSON; lockstep contract lists them")
     .option("--from <time>", "earliest time: 2026-01-31, or 2026-01-31T09:30:00Z", momentOf)
     .option("--to <time>", "time before which the rows end", momentOf)
     .option("--list <name>", "which list to write, if the reply has several")
-    .option("--json-lines", "print a line of JSON for each row, with times in microseconds")
-    .action((name: string, json: string, options: ExportOptions) => exportRows(cluster, name, json, options));
+    .option("--json-lines", "print a line of JSON for each row; those of a query have times in microseconds")
+    .action(async (name: string, json: string | undefined, options: ExportOptions) => {
+      const { from, to, list } = options;
+      if (from !== undefined && to !== undefined && from >= to) throw new Error("--to is not later than --from");
+      const report = (json ?? list) === undefined ? await reportNamed(application, name) : undefined;
+      await (report ? exportReport(cluster, report, options) : exportRows(cluster, name, json ?? "{}", options));
+    });
 
   history
     .command("verify")
@@ -108,7 +114,6 @@ async function exportRows(
   const names = lists.map((each) => each.name).join(", ");
   const list = lists.find((each) => each.name === (listName ?? each.name));
   if (list === undefined) throw new Error(`${name} has no list ${listName}; there are: ${names}`);
-  if (from !== undefined && to !== undefined && from >= to) throw new Error("--to is not later than --from");
   const fields = parseFields(entry, json);
   const known = (entry.schema as { readonly properties?: object }).properties ?? {};
   if ("pageSize" in known) fields["pageSize"] ??= Math.min(PAGE_SIZE, rowsMaxOf(entry));

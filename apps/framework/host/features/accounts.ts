@@ -27,6 +27,7 @@ export const accounts: Feature<unknown, AccountsMessages> = defineFeature({
   apiGroups: accountsApiGroups,
   plugins: async () => [(await import("./funding/default-provider.ts")).defaultProviderPlugin],
   feed: async (setup) => [(await import("./balances/balances-channel.ts")).balancesChannel(setup)],
+  reports: async () => (await import("./balances/account-reports.ts")).accountReports,
   subjects: [accountSubject],
   // The key of a balance combines two numbers.
   labelOf: ({ kind, key }) =>

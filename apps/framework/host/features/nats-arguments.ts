@@ -1,5 +1,6 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { type NatsAddress, parseNatsAddress } from "./nats-address.ts";
+import { isPostgresUrl } from "./publish/postgres/postgres-address.ts";
 
 /** Option whose servers a connection is for. Each may have a login of its own. */
 export type NatsUse = "log" | "publish";
@@ -19,6 +20,7 @@ export function withoutNatsLogins(words: readonly string[], environment: NodeJS.
   return words.map((word, at) => {
     const use = USES.find((each) => words[at - 1] === `--${each}` || word.startsWith(`--${each}=`));
     if (use === undefined || !word.includes("@")) return word;
+    if (use === "publish" && isPostgresUrl(word.replace("--publish=", ""))) return word;
     const flag = word.startsWith(`--${use}=`) ? `--${use}=` : "";
     const { servers, isTls, name, user, password } = parsed(word.slice(flag.length), use);
     environment[variableOf(use)] = JSON.stringify({ user, password });

@@ -1,8 +1,7 @@
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
 import { natsMissing, NatsServers } from "@lockstep/test-kit/processes/nats-servers";
-import { stopProcesses } from "@lockstep/test-kit/processes/program";
-import { JetStream } from "../features/publish/jet-stream.ts";
+import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { OutputBuffer, RecordStamp } from "@lockstep/cluster/state-machine/tables/outputs";
 import { LAST_STEP } from "@lockstep/cluster/history/history";
 import type { Catalog } from "@lockstep/gateway/catalog";
@@ -13,9 +12,11 @@ import {
   type EventStream,
   OtherWriterError,
   type StreamEnd,
-  type StreamMessage,
+  type TakenEvent,
   StreamShrankError,
 } from "../features/publish/event-publisher.ts";
+import { natsStreamOf } from "../features/publish/nats-stream.ts";
+import { type StreamMessage, streamMessageOf } from "../features/publish/stream-message.ts";
 import { parseStreamAddress } from "../features/publish/stream-address.ts";
 
 /** Catalog in which every event belongs to the channel `clock.ticks`. */
@@ -26,6 +27,7 @@ const catalog = {
 /** Loses answers, and sometimes messages before that, in a fixed pattern. */
 class UnreliableStream implements EventStream {
   readonly messages: StreamMessage[] = [];
+  readonly batchMax = 256;
   private count = 0;
 
   end(): Promise<StreamEnd> {
@@ -33,7 +35,8 @@ class UnreliableStream implements EventStream {
     return Promise.resolve({ sequence: this.messages.length, last: this.messages.at(-1) });
   }
 
-  append(messages: readonly StreamMessage[], afterSequence: number): Promise<void> {
+  append(events: readonly TakenEvent[], afterSequence: number): Promise<void> {
+    const messages = events.map((event) => streamMessageOf(event, "1"));
     if (afterSequence !== this.messages.length) throw new OtherWriterError();
     const isCut = ++this.count % 3 === 0;
     this.messages.push(...messages.slice(0, isCut ? Math.ceil(messages.length / 2) : messages.length));
@@ -64,13 +67,11 @@ function take(publisher: EventPublisher, from: number, through: number, timeUs =
 
 async function openOn(
   stream: EventStream,
-  logId = "1",
   more: Partial<EventPublisherOptions> = {},
 ): Promise<EventPublisher> {
   const publisher = new EventPublisher({
     stream,
     catalog,
-    logId,
     place: { position: 0, step: LAST_STEP },
     notice: () => {},
     wait: () => Promise.resolve(),
@@ -100,18 +101,17 @@ test.skipIf(natsMissing !== undefined)(
   async () => {
     onTestFinished(stopProcesses);
     const { address } = await NatsServers.start(1);
-    const streamAddress = parseStreamAddress(`${address}/ticks`);
     for (const [clusterId, through] of [
       [1, 50],
       [7, 30],
       [7, 60], // A node that was restarted.
     ] as const) {
-      const stream = await JetStream.open(streamAddress, clusterId);
-      const publisher = await openOn(stream, String(clusterId));
+      const stream = natsStreamOf({ protocols: [] }, { address: `${address}/ticks`, clusterId, directory: makeDirectory(), notice: () => {} });
+      const publisher = await openOn(stream);
       take(publisher, 1, 30, 1_000);
       take(publisher, 31, through, 2_000);
       await publisher.flush();
-      await stream.close();
+      await stream.close!();
     }
     const connection = await connect({ servers: new URL(address).host });
     const { streams } = await jetstreamManager(connection);
@@ -175,7 +175,6 @@ test("a node whose log lacks events lets another one publish them first", async 
   const late = new EventPublisher({
     stream,
     catalog,
-    logId: "1",
     place: { position: 0, step: LAST_STEP },
     notice: () => {},
     wait() {
@@ -200,7 +199,7 @@ test("a gap is passed only if the stream has its events, or an operator has acce
     timeUs: number,
     acceptedGapAfter?: number,
   ): Promise<string | undefined> =>
-    (await openOn(stream, "1", { acceptedGapAfter })).refuseGap({ position, timeUs }, "it is trimmed");
+    (await openOn(stream, { acceptedGapAfter })).refuseGap({ position, timeUs }, "it is trimmed");
 
   expect(await refusal(19, 1_000)).toBeUndefined();
   expect(await refusal(20, 1_000)).toMatch(/--publish-skip-after 20$/); // The position may have had more events.
@@ -219,7 +218,7 @@ test("events that the stream has lost are published again", async () => {
   take(running, 21, 30);
   await expect(running.flush()).rejects.toThrow(StreamShrankError);
 
-  const again = await openOn(stream, "1", { place });
+  const again = await openOn(stream, { place });
   expect(again.cursor).toEqual({ position: 8, step: 0 });
   take(again, 8, 30);
   await again.flush();

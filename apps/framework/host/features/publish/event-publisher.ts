@@ -2,30 +2,15 @@ import type { EventStretch, EventTaker } from "@lockstep/cluster/history/event-t
 import type { GapEnd } from "@lockstep/cluster/history/missed-events";
 import { LAST_STEP } from "@lockstep/cluster/history/history";
 import { isAfter, takeStretch } from "@lockstep/cluster/history/stretch-events";
-import type { PersonalMessages } from "@lockstep/cluster/personal/personal-messages";
-import type { Reveal } from "@lockstep/cluster/personal/personal-texts";
 import { RECORD_HEADER_BYTES } from "@lockstep/cluster/state-machine/tables/outputs";
-import type { Catalog } from "@lockstep/gateway/catalog";
+import type { Catalog, EventEntry } from "@lockstep/gateway/catalog";
 import type { EventCursor, EventTime } from "@lockstep/domain/contract/projection";
-import { TOKEN_PREFIX } from "@lockstep/domain/contract/values/personal";
 
-/** An event in the form for other programs. */
-export interface StreamMessage extends EventTime {
-  /** `exchange.trades.2`: service, channel and the value of its key. */
-  readonly subject: string;
-  readonly json: string;
-}
-
-/** Decrypts the personal fields of an event. This is the last step, so that an erasure reaches the events that wait. */
-export function revealedMessage(
-  message: StreamMessage,
-  personal: PersonalMessages,
-  reveal: Reveal,
-): StreamMessage {
-  if (!message.json.includes(TOKEN_PREFIX)) return message;
-  const json = JSON.parse(message.json) as { channel: string; event: string; body: object };
-  const body = personal.revealJson(json.channel.split(".")[0], json.event, json.body, reveal);
-  return { ...message, json: JSON.stringify({ ...json, body }) };
+/** An event that waits to be published. It is decoded only by the node that gets to write it. */
+export interface TakenEvent extends EventTime {
+  readonly entry: EventEntry;
+  readonly view: DataView;
+  readonly offset: number;
 }
 
 /** End of a stream. Only one writer can append the message with the next number. */
@@ -40,12 +25,17 @@ export interface StreamEnd {
 
 /** A stream, kept by another program, that numbers its messages. */
 export interface EventStream {
+  /** Most events in one call of `append`. */
+  readonly batchMax: number;
+  /** Set if the stream keeps all its events, and takes those of one log only: how to make room for another. */
+  readonly otherLogAdvice?: string;
   end(): Promise<StreamEnd>;
   /**
    * Appends messages after that number: all of them, or the first ones.
    * @throws OtherWriterError; after other errors it is unknown which messages were appended
    */
-  append(messages: readonly StreamMessage[], afterSequence: number): Promise<void>;
+  append(events: readonly TakenEvent[], afterSequence: number): Promise<void>;
+  close?(): Promise<void>;
 }
 
 /** Another writer has appended to the stream. */
@@ -65,7 +55,6 @@ export interface PublishedPlace extends EventCursor {
 }
 
 const START: EventCursor = { position: 0, step: LAST_STEP };
-const BATCH = 256;
 /** Silence after which a publishing node counts as gone. */
 const OTHER_WRITER_MS = 5_000;
 const RETRY_MS = 1_000;
@@ -73,11 +62,6 @@ const RETRY_MS = 1_000;
 export interface EventPublisherOptions {
   readonly stream: EventStream;
   readonly catalog: Catalog;
-  /**
-   * Identifies the log of the places, as `logId` of a WebSocket does: a cluster that was restored from a backup has
-   * another.
-   */
-  readonly logId: string;
   /** Place up to which everything was published, as this node remembers it. */
   readonly place: PublishedPlace;
   /** Position after which an operator has accepted a gap. */
@@ -95,7 +79,7 @@ export interface EventPublisherOptions {
 export class EventPublisher implements EventTaker {
   /** Place of the last event taken; the stream may not have it yet. */
   private reached: EventCursor;
-  private pending: StreamMessage[] = [];
+  private pending: TakenEvent[] = [];
   /** Undefined when the end of the stream has to be read again. */
   private sequence: number | undefined;
   /** The last event in the stream when its end was read. */
@@ -104,6 +88,8 @@ export class EventPublisher implements EventTaker {
   /** Number of the last message that the stream is known to have had. */
   private knownSequence: number;
   private hasBegun = false;
+  /** True once the stream is known to have events of this log. A cluster whose data was wiped may have the same id. */
+  private isOwnStream = false;
   private lastRefusal: string | undefined;
 
   constructor(private readonly options: EventPublisherOptions) {
@@ -121,6 +107,11 @@ export class EventPublisher implements EventTaker {
     return { position: this.reached.position, step: this.reached.step, sequence: this.knownSequence };
   }
 
+  /** Events that are taken, and not known to be in the stream. */
+  get waiting(): readonly EventTime[] {
+    return this.pending;
+  }
+
   /** Reads the end of the stream. */
   async begin(): Promise<void> {
     while (this.sequence === undefined) await this.tryTo(() => this.findEnd());
@@ -128,13 +119,28 @@ export class EventPublisher implements EventTaker {
   }
 
   take(stretch: EventStretch): void {
-    this.reached = takeStretch(stretch, this.reached, (view, record, at) =>
+    const own = { ...stretch, records: stretch.records.slice() }; // A replay reuses the memory for its next batch.
+    this.reached = takeStretch(own, this.reached, (view, record, at) =>
       this.add(view, record + RECORD_HEADER_BYTES, at),
     );
   }
 
   beginAfter(position: number): void {
     this.reached = { position, step: LAST_STEP };
+  }
+
+  /**
+   * Moves on to where other nodes have published, which spares this node a replay of its log. Call it after `flush`.
+   *
+   * @returns false if they are not ahead
+   */
+  async skipPublished(): Promise<boolean> {
+    if (this.options.stream.otherLogAdvice === undefined || !this.isOwnStream) return false;
+    this.sequence = undefined;
+    await this.begin();
+    if (this.last === undefined || !isAfter(this.last, this.reached)) return false;
+    this.reached = { position: this.last.position, step: this.last.step };
+    return true;
   }
 
   /**
@@ -182,9 +188,14 @@ export class EventPublisher implements EventTaker {
     while (this.pending.length > 0) {
       await this.tryTo(async () => {
         if (this.sequence === undefined) await this.findEnd();
-        const batch = this.pending.slice(0, BATCH);
+        const { stream } = this.options;
+        const batch = this.pending.slice(0, stream.batchMax);
         if (batch.length === 0) return;
-        await this.options.stream.append(batch, this.sequence!);
+        if (stream.otherLogAdvice !== undefined && this.last !== undefined && !isAfter(batch[0], this.last)) {
+          throw new Error(`it has the events of an earlier cluster with the same id. ${stream.otherLogAdvice}`);
+        }
+        await stream.append(batch, this.sequence!);
+        this.isOwnStream = true;
         this.knownSequence = this.sequence! += batch.length;
         this.pending.splice(0, batch.length);
       });
@@ -202,9 +213,18 @@ export class EventPublisher implements EventTaker {
           ? { position: last.position, step: last.step }
           : START;
     }
+    if (!this.hasBegun && this.options.stream.otherLogAdvice !== undefined) this.checkNote(sequence, last);
     this.knownSequence = this.sequence = sequence;
     this.last = last;
     this.pending = this.pending.filter((message) => !this.isPublished(message));
+  }
+
+  /** The node's note may be of another destination. It must not lead past events that a stream of one log lacks. */
+  private checkNote(sequence: number, last: EventTime | undefined): void {
+    if (last === undefined) this.reached = START;
+    else if (sequence !== this.knownSequence && isAfter(this.reached, last)) {
+      this.reached = { position: last.position, step: last.step };
+    }
   }
 
   /**
@@ -214,7 +234,9 @@ export class EventPublisher implements EventTaker {
    */
   private isPublished(event: EventTime): boolean {
     const { last } = this;
-    return last !== undefined && event.timeUs <= last.timeUs && !isAfter(event, last);
+    if (last === undefined || event.timeUs > last.timeUs || isAfter(event, last)) return false;
+    this.isOwnStream = true;
+    return true;
   }
 
   private async tryTo(work: () => Promise<void>): Promise<void> {
@@ -241,21 +263,8 @@ export class EventPublisher implements EventTaker {
 
   private add(view: DataView, offset: number, at: EventTime): void {
     if (this.isPublished(at)) return;
-    const { position, step, timeUs } = at;
     const entry = this.options.catalog.eventAt(view, offset);
     if (entry === undefined || entry.channel.identity !== undefined) return;
-    const { channel, name } = entry;
-    const key = entry.readKey(view, offset);
-    const message = {
-      channel: channel.path,
-      ...(key === "" ? {} : { key }),
-      event: name,
-      place: `${position}.${step}`,
-      logId: this.options.logId,
-      timeUs,
-      body: entry.toJson(view, offset),
-    };
-    const subject = key === "" ? channel.path : `${channel.path}.${key.replaceAll(/[^\w-]/g, "_")}`;
-    this.pending.push({ position, step, timeUs, subject, json: JSON.stringify(message) });
+    this.pending.push({ position: at.position, step: at.step, timeUs: at.timeUs, entry, view, offset });
   }
 }

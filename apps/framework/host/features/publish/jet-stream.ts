@@ -3,9 +3,10 @@ import { type JetStreamClient, type JetStreamManager, jetstream, jetstreamManage
 import { headers, type NatsConnection } from "@nats-io/transport-node";
 import { codeOf, isWrongSequence, raiseReplicas, REPLICAS } from "../jetstream/log-stream.ts";
 import { closeNats, connectNats, NatsServersError } from "../nats-connection.ts";
-import { type EventStream, OtherWriterError, type StreamEnd, type StreamMessage } from "./event-publisher.ts";
+import { OtherWriterError, type StreamEnd } from "./event-publisher.ts";
 import type { StreamAddress } from "./stream-address.ts";
 import { lacksReplicas, openEventStream, warningsOf } from "./stream-creation.ts";
+import type { StreamMessage } from "./stream-message.ts";
 
 const ID_HEADER = "Nats-Msg-Id";
 const PLACE_HEADER = "Lockstep-Place";
@@ -13,7 +14,7 @@ const NO_MESSAGE = 10_037;
 const RAISE_MS = 5_000;
 
 /** A stream on NATS servers, created if it is missing. */
-export class JetStream implements EventStream {
+export class JetStream {
   private readonly client: JetStreamClient;
   private raising: NodeJS.Timeout | undefined;
 

@@ -1,22 +1,34 @@
 import { setTimeout as wait } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
+import { wholePosition } from "@lockstep/cluster/history/history";
 import { Catalog } from "@lockstep/gateway/catalog";
 import type { EventCursor } from "@lockstep/domain/contract/projection";
 import type { Application } from "../../application.ts";
 import { EventIntake } from "../../history/event-intake.ts";
 import type { FromTaker, TakerThreadData, ToTaker } from "../../history/thread-messages.ts";
-import { EventPublisher, revealedMessage } from "./event-publisher.ts";
-import { JetStream } from "./jet-stream.ts";
+import { EventPublisher, type EventStream } from "./event-publisher.ts";
+import type { TextQuestion } from "./postgres/instrument-texts.ts";
+import { isPostgresUrl } from "./postgres/postgres-address.ts";
 import { notePublished, readPublished } from "./published-note.ts";
-import { parseStreamAddress } from "./stream-address.ts";
-import { StoredKeys } from "@lockstep/cluster/personal/stored-keys";
-import { PersonalMessages } from "@lockstep/cluster/personal/personal-messages";
 
 /** Main module of the thread that publishes a node's events to other programs. */
 export interface PublishThreadData extends TakerThreadData {
   readonly address: string;
+  readonly passwordFile: string | undefined;
   readonly clusterId: number;
   readonly acceptedGapAfter: number | undefined;
+}
+
+export type FromPublisher =
+  /** @param timeUs cluster time of the last event that the thread has begun to write */
+  | { readonly kind: "progress"; readonly position: number; readonly timeUs: number }
+  | { readonly kind: "ask"; readonly id: string; readonly questions: readonly TextQuestion[] };
+
+/** Answers "ask". The id tells an answer to a thread that has failed since. */
+export interface ToPublisher {
+  readonly kind: "texts";
+  readonly id: string;
+  readonly texts: (string | undefined)[] | Error;
 }
 
 const NOTE_MS = 1_000;
@@ -24,30 +36,18 @@ const NOTE_MS = 1_000;
 const data = workerData as PublishThreadData;
 const port = parentPort!;
 const { application } = (await import(data.application)) as { application: Application };
-const tell = (word: FromTaker, memory: ArrayBuffer[] = []): void => port.postMessage(word, memory);
+const tell = (word: FromTaker | FromPublisher, memory: ArrayBuffer[] = []): void => port.postMessage(word, memory);
 const notice = (text: string): void => tell({ kind: "notice", text });
 let notedMs = 0;
 let noteTimer: NodeJS.Timeout | undefined;
+const asked = new Map<string, PromiseWithResolvers<(string | undefined)[]>>();
+/** Position at which the replay of the log ends. */
+let replayEnd = 0;
 
-const logger = { info: () => {}, warn: (_facts: object, text: string) => notice(`publishing: ${text}`) };
-/** Opened by the publisher's first request, so that it reports servers that are down, and tries again. */
-let stream: JetStream | undefined;
-const keys = new StoredKeys(data.directory);
-const personal = new PersonalMessages(application.protocols.map(({ contract }) => contract));
+const stream = await openStream();
 const publisher = new EventPublisher({
-  stream: {
-    async end() {
-      stream ??= await JetStream.open(parseStreamAddress(data.address), data.clusterId, logger);
-      return stream.end();
-    },
-    append(messages, afterSequence) {
-      keys.refresh();
-      const plain = messages.map((each) => revealedMessage(each, personal, keys.reveal));
-      return stream!.append(plain, afterSequence);
-    },
-  },
+  stream,
   catalog: new Catalog(application.protocols),
-  logId: String(data.clusterId),
   place: readPublished(data.directory),
   acceptedGapAfter: data.acceptedGapAfter,
   notice,
@@ -59,28 +59,63 @@ const intake = new EventIntake({
   application,
   taker: publisher,
   tell,
-  async onTaken() {
-    await publisher.flush();
-    noteSoon(publisher.published);
+  async onTaken(replayed = Infinity) {
+    // The slices of a quiet log are tiny, and each write waits for a disk.
+    if (replayed >= replayEnd || publisher.waiting.length >= stream.batchMax / 2) await flush();
   },
   async onGap(throughPosition) {
+    await flush();
     await publisher.waitForOthers(throughPosition);
     return false;
   },
   refuseGap: (end, cause) => publisher.refuseGap(end, cause),
+  async onMissed(throughPosition) {
+    replayEnd = throughPosition;
+    return publisher.skipPublished();
+  },
 });
 
-port.on("message", (word: ToTaker) => {
+port.on("message", (word: ToTaker | ToPublisher) => {
   if (word.kind === "stop") void stop();
-  else void intake.hear(word);
+  else if (word.kind !== "texts") void intake.hear(word);
+  else if (word.texts instanceof Error) asked.get(word.id)?.reject(word.texts);
+  else asked.get(word.id)?.resolve(word.texts);
 });
 await publisher.begin();
 intake.begin();
 
+/** Loads only the driver that is needed. */
+async function openStream(): Promise<EventStream> {
+  const options = { ...data, notice: (text: string) => notice(`publishing: ${text}`) };
+  if (!isPostgresUrl(data.address)) return (await import("./nats-stream.ts")).natsStreamOf(application, options);
+  const { PostgresStream } = await import("./postgres/postgres-stream.ts");
+  const { EventTables } = await import("./postgres/event-tables.ts");
+  return new PostgresStream({
+    ...options,
+    url: data.address,
+    logId: String(data.clusterId),
+    tables: await EventTables.of(application),
+    textsOf(questions) {
+      const id = crypto.randomUUID();
+      asked.set(id, Promise.withResolvers());
+      tell({ kind: "ask", id, questions });
+      return asked.get(id)!.promise.finally(() => asked.delete(id));
+    },
+  });
+}
+
+async function flush(): Promise<void> {
+  const [first, last] = [publisher.waiting.at(0), publisher.waiting.at(-1)];
+  if (first !== undefined) tell({ kind: "progress", position: first.position - 1, timeUs: first.timeUs });
+  await publisher.flush();
+  tell({ kind: "progress", position: wholePosition(publisher.published), timeUs: last?.timeUs ?? 0 });
+  noteSoon(publisher.published);
+}
+
 async function stop(): Promise<void> {
   intake.stop();
   port.close();
-  await stream?.close();
+  await stream.close?.();
   process.exit(); // Ends this thread only, and with it waits for servers that are down.
 }
 

@@ -19,8 +19,9 @@ export interface BuiltInOptions {
   readonly openidClient?: string | undefined;
   /** File with the client's secret. */
   readonly openidSecretFile?: string | undefined;
-  /** Stream of a NATS server that receives all events. */
+  /** PostgreSQL database, or stream of a NATS server, that receives all events. */
   readonly publish?: string | undefined;
+  readonly publishPasswordFile?: string | undefined;
   readonly publishSkipAfter?: number | undefined;
   /** Place of the continuous backup (features/backup/backup-address.ts). */
   readonly backup?: string | undefined;
