@@ -160,3 +160,11 @@ function firing(
     return [...new Set([...found.matchAll(/partition="(\d)"/g)].map(([, partition]) => partition))].sort();
   }
 }
+
+test.skipIf(!hasPromtool)("publishing is an alert only if no node keeps up (needs promtool)", () => {
+  const lags: Partitions = [
+    [0, 300, 300],
+    [90, 90, 300],
+  ];
+  expect(firing("LockstepPublishingLags", { lockstep_publish_lag_seconds: lags })).toEqual(["2"]);
+});

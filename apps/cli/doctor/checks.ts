@@ -3,7 +3,8 @@ import {
   EMPTY_CLUSTER_ADVICE,
   FAILING,
   isEmptyNode,
-  otherFailingTasks, publishingOf,
+  otherFailingTasks,
+  publishingOf,
 } from "../connection/cluster-status.ts";
 import {
   CLOCKS_FAR_APART,

@@ -99,6 +99,10 @@ test.each<[string, Partial<ExaminedNode>]>([
     { build: { commit: "b", code: "b" } },
   ],
   ["error keyring [2] its keyring lacks 2 keys", { keyring: { keys: 5, lostKeys: 2, repairs: 0 } }],
+  [
+    "warning tasks [] --publish is 7 commands and 90 s behind",
+    { publishing: { position: 1, lag: 7, lagSeconds: 90 } },
+  ],
   ["error backup [2] the backup is 300 s behind", backedUp(300)],
   [
     "error backup [2] the backup fails: AccessDenied",

@@ -42,10 +42,12 @@ test.skipIf(postgresFolder() === undefined)(
       await cluster.startNodes(leader);
       if (kill !== 2) continue;
       await Promise.all([day.run(60), database.crash()]);
-      await until(async () => (await lockstep("status", "--data", cluster.data)).stdout.includes("ECONNREFUSED"));
+      await until(async () =>
+        (await lockstep("status", "--data", cluster.data)).stdout.includes("ECONNREFUSED"),
+      );
       await database.startAgain();
     }
-    expect(day.applied.size, [...day.applied].join()).toBe(18);
+    expect(day.applied.size, [...day.applied].join()).toBe(17);
     await expectAgreement(database, day, cluster.data);
     await expectUsersText(database);
     const lostFills = await countOf(database, "fills");
@@ -76,12 +78,18 @@ async function expectAgreement(database: PostgresServer, day: VenueDay, data: st
   const { client } = day;
   // No timer of an order may change anything during the comparison.
   await until(async () => {
-    const lists = await Promise.all(day.accountIds.map((accountId) => client.query("exchange.open-orders", { accountId })));
+    const lists = await Promise.all(
+      day.accountIds.map((accountId) => client.query("exchange.open-orders", { accountId })),
+    );
     return lists.every(({ orders }) => orders.every(({ expiresAtUs }) => expiresAtUs === undefined));
   });
-  await until(async () => /published: .* lag 0 commands/.test((await lockstep("status", "--data", data)).stdout));
+  await until(async () =>
+    /published: .* lag 0 commands/.test((await lockstep("status", "--data", data)).stdout),
+  );
 
-  const events = tables.ofEvents.flat().map((table) => `SELECT event_position, event_step FROM ${table!.name}`);
+  const events = tables.ofEvents
+    .flat()
+    .map((table) => `SELECT event_position, event_step FROM ${table!.name}`);
   const counts = await database.run(`
     SELECT count(*) AS rows, count(DISTINCT (event_position, event_step)) AS events, (SELECT event_count FROM _cursor)
     FROM (${events.join(" UNION ALL ")}) e`);
@@ -90,26 +98,41 @@ async function expectAgreement(database: PostgresServer, day: VenueDay, data: st
   await expectSums(database, client, day.accountIds);
   for (const { name } of views) await expectSameRows(database, name, data);
   const { time } = (await database.run(`
-    SELECT to_json(percentile_disc(0.5) WITHIN GROUP (ORDER BY time)) AS time FROM fills`)) as { time: string };
-  for (const { name } of views) await expectSameRows(database, name, data, ["--from", time], `time >= '${time}'`);
-  for (const { name } of views) await expectSameRows(database, name, data, ["--to", time], `time < '${time}'`);
+    SELECT to_json(percentile_disc(0.5) WITHIN GROUP (ORDER BY time)) AS time FROM fills`)) as {
+    time: string;
+  };
+  for (const { name } of views)
+    await expectSameRows(database, name, data, ["--from", time], `time >= '${time}'`);
+  for (const { name } of views)
+    await expectSameRows(database, name, data, ["--to", time], `time < '${time}'`);
 }
 
-async function expectSums(database: PostgresServer, client: LockstepClient, accountIds: number[]): Promise<void> {
+async function expectSums(
+  database: PostgresServer,
+  client: LockstepClient,
+  accountIds: number[],
+): Promise<void> {
   const { assets } = await client.query("accounts.assets", {});
   const balances: string[] = [];
   for (const asset of assets) {
-    for (const { accountId, free, held } of (await client.query("accounts.list-holders", { assetId: asset.assetId })).holders) {
+    for (const { accountId, free, held } of (
+      await client.query("accounts.list-holders", { assetId: asset.assetId })
+    ).holders) {
       balances.push(`(${accountId}, '${asset.code}', ${writeAmount(asset, free + held)})`);
     }
   }
-  const sums = "SELECT account_id, asset, sum(change) FROM statement_lines GROUP BY 1, 2 HAVING sum(change) <> 0";
+  const sums =
+    "SELECT account_id, asset, sum(change) FROM statement_lines GROUP BY 1, 2 HAVING sum(change) <> 0";
   expect(await differences(database, sums, `VALUES ${balances.join()}`)).toEqual([]);
 
   const { assetId, payeeAccountId } = await client.query("ticketing.show", { showId: SHOW_IDS[0] });
   const money = assets.find((asset) => asset.assetId === assetId)!;
   const sumOf = async (rows: string): Promise<unknown> => (await database.run(`SELECT ${rows}`))!["sum"];
-  const amountOf = (parts: number[]): string => writeAmount(money, parts.reduce((sum, part) => sum + part));
+  const amountOf = (parts: number[]): string =>
+    writeAmount(
+      money,
+      parts.reduce((sum, part) => sum + part),
+    );
   for (const accountId of accountIds) {
     const { fills, cursor } = await client.query("exchange.fills", { accountId, pageSize: 1_000 });
     expect(cursor).toBeUndefined();
@@ -123,8 +146,12 @@ async function expectSums(database: PostgresServer, client: LockstepClient, acco
   );
   for (const showId of SHOW_IDS) {
     const { takings, soldCount, refundedCount } = await client.query("ticketing.show-sales", { showId });
-    expect(await sumOf(`sum(amount) FROM receipts WHERE show_id = ${showId} AND NOT is_fee`)).toBe(amountOf([takings]));
-    expect(await countOf(database, `tickets WHERE show_id = ${showId} AND status = 'valid'`)).toBe(soldCount - refundedCount);
+    expect(await sumOf(`sum(amount) FROM receipts WHERE show_id = ${showId} AND NOT is_fee`)).toBe(
+      amountOf([takings]),
+    );
+    expect(await countOf(database, `tickets WHERE show_id = ${showId} AND status = 'valid'`)).toBe(
+      soldCount - refundedCount,
+    );
   }
 
   // The query of the manual, with today included.
@@ -138,14 +165,22 @@ async function expectSums(database: PostgresServer, client: LockstepClient, acco
 }
 
 /** Loads an export into a table with the view's columns, and compares the two. */
-async function expectSameRows(database: PostgresServer, view: string, data: string, period: string[] = [], filter = "true"): Promise<void> {
+async function expectSameRows(
+  database: PostgresServer,
+  view: string,
+  data: string,
+  period: string[] = [],
+  filter = "true",
+): Promise<void> {
   const { stdout, stderr } = await lockstep("export", view, "--data", data, ...period);
   expect(stderr).toBe("");
   expect(stdout).not.toMatch(/(^|,)"?=/m);
   const client = new Client(database.url);
   await client.connect();
-  await client.query(`DROP TABLE IF EXISTS public.csv; CREATE TABLE public.csv AS TABLE ${view} WITH NO DATA`);
-  const csv = stdout.replace(/^\uFEFF/, "").replaceAll(/(?<=,"?)'(?==)/g, "");
+  await client.query(
+    `DROP TABLE IF EXISTS public.csv; CREATE TABLE public.csv AS TABLE ${view} WITH NO DATA`,
+  );
+  const csv = stdout.replace(/^\uFEFF/, "").replaceAll(/(?<=[,;]"?)'(?=[=-])/g, "");
   await finished(client.query(copyFrom("COPY public.csv FROM STDIN (FORMAT csv, HEADER match)")).end(csv));
   await client.end();
   expect(await countOf(database, "public.csv"), view).toBeGreaterThan(5);
@@ -162,12 +197,22 @@ function differences(database: PostgresServer, sql: string, other: string): Prom
 }
 
 async function expectUsersText(database: PostgresServer): Promise<void> {
-  expect(await database.run(`SELECT show FROM tickets WHERE show_id = ${SHOW_IDS[0]}`)).toEqual({ show: ODD_NAME + SHOW_IDS[0] });
-  expect(await database.run("SELECT client_order_id, price, quantity FROM orders WHERE market = 'GONE-X' AND side = 'buy'")).toEqual({
+  expect(await database.run(`SELECT show FROM tickets WHERE show_id = ${SHOW_IDS[0]}`)).toEqual({
+    show: ODD_NAME + SHOW_IDS[0],
+  });
+  expect(
+    await database.run(
+      "SELECT client_order_id, price, quantity FROM orders WHERE market = 'GONE-X' AND side = 'buy'",
+    ),
+  ).toEqual({
     client_order_id: ODD_ID,
     price: "707.00",
     quantity: "0.07",
   });
   const everything = tables.all.map(({ name }) => `SELECT t::text AS row FROM ${name} t`).join(" UNION ALL ");
-  expect(await database.rows(`SELECT row FROM (${everything}) rows WHERE row ILIKE '%zenobia%' OR strpos(row, '${TOKEN_PREFIX}') > 0`)).toEqual([]);
+  expect(
+    await database.rows(
+      `SELECT row FROM (${everything}) rows WHERE row ILIKE '%zenobia%' OR strpos(row, '${TOKEN_PREFIX}') > 0`,
+    ),
+  ).toEqual([]);
 }

@@ -5,7 +5,7 @@ type Reply = Readonly<Record<string, never>>;
 
 export const SHOW_IDS: readonly number[] = [50, 51];
 /** Texts that would end a row of `COPY`, a statement, or a cell. */
-export const ODD_NAME = "=1+1\t\\N \\. '); DROP TABLE x;-- \"Ödön\" 🎭";
+export const ODD_NAME = '=1+1\t\\N \\. \'); DROP TABLE x;-- "Ödön" 🎭';
 export const ODD_ID = "=a,'b\"\\N";
 export const GUEST_NAME = "Zenobia Quill";
 
@@ -30,7 +30,11 @@ export class VenueDay {
     for (let nth = 0; nth < 4; nth++) {
       const { accountId } = await client.command("accounts.open-account", { ownerPrincipalId: 1 });
       await client.command("accounts.deposit", { accountId, assetId, amount: 1e9 });
-      await client.command("ticketing.store-contact", { accountId, name: GUEST_NAME, mail: "zenobia@example.org" });
+      await client.command("ticketing.store-contact", {
+        accountId,
+        name: GUEST_NAME,
+        mail: "zenobia@example.org",
+      });
       this.accountIds.push(accountId);
     }
     // No decimal gives the prices of the second market exactly.
@@ -40,7 +44,13 @@ export class VenueDay {
       const prices = [1, 2, 3, 4].map((category) => ({ category, price: showId * 37 + category }));
       const terms = { chartId, assetId, payeeAccountId, feeAmount: 95, taxPpm: 70_000, accountSeatsMax: 100 };
       const startsAt = (Date.now() + 86_400_000) * 1_000;
-      await client.command("ticketing.create-show", { showId, name: `${ODD_NAME}${showId}`, ...terms, prices, startsAt });
+      await client.command("ticketing.create-show", {
+        showId,
+        name: `${ODD_NAME}${showId}`,
+        ...terms,
+        prices,
+        startsAt,
+      });
     }
   }
 
@@ -57,7 +67,12 @@ export class VenueDay {
     const { marketId, assetId } = await this.list("GONE", 3, 10);
     this.marketIds.pop();
     const order = { marketId, priceTicks: 101, quantityLots: 7 };
-    await client.command("exchange.place-order", { ...order, accountId: this.accountIds[0], side: "buy", clientOrderId: ODD_ID });
+    await client.command("exchange.place-order", {
+      ...order,
+      accountId: this.accountIds[0],
+      side: "buy",
+      clientOrderId: ODD_ID,
+    });
     await client.command("exchange.place-order", { ...order, accountId: this.accountIds[1], side: "sell" });
     await client.command("exchange.delist-market", { marketId });
     for (const { accountId, free } of (await client.query("accounts.list-holders", { assetId })).holders) {
@@ -66,14 +81,37 @@ export class VenueDay {
     await client.command("accounts.retire-asset", { assetId });
   }
 
-  private async list(code: string, decimals: number, lotSize: number): Promise<{ marketId: number; assetId: number }> {
+  private async list(
+    code: string,
+    decimals: number,
+    lotSize: number,
+  ): Promise<{ marketId: number; assetId: number }> {
     const { client } = this;
     const { assetId } = await client.command("accounts.create-asset", { code, decimals });
-    for (const accountId of this.accountIds) await client.command("accounts.deposit", { accountId, assetId, amount: 1e11 });
+    for (const accountId of this.accountIds)
+      await client.command("accounts.deposit", { accountId, assetId, amount: 1e11 });
     const { marketId } = await client.command("exchange.create-market", {
-      ...{ symbol: `${code}-X`, baseAssetId: assetId, quoteAssetId: this.assetId, feeAccountId: this.accountIds[3] },
-      ...{ lotSize, tickSize: 7, referencePriceTicks: 0, priceBandPpm: 0, makerFeePpm: 1_100, takerFeePpm: 2_700 },
-      ...{ minimumQuantityLots: 1, maximumQuantityLots: 1_000, minimumNotional: 0, maximumNotional: 1e9, openOrdersMax: 500 },
+      ...{
+        symbol: `${code}-X`,
+        baseAssetId: assetId,
+        quoteAssetId: this.assetId,
+        feeAccountId: this.accountIds[3],
+      },
+      ...{
+        lotSize,
+        tickSize: 7,
+        referencePriceTicks: 0,
+        priceBandPpm: 0,
+        makerFeePpm: 1_100,
+        takerFeePpm: 2_700,
+      },
+      ...{
+        minimumQuantityLots: 1,
+        maximumQuantityLots: 1_000,
+        minimumNotional: 0,
+        maximumNotional: 1e9,
+        openOrdersMax: 500,
+      },
     });
     this.marketIds.push(marketId);
     return { marketId, assetId };
@@ -114,7 +152,11 @@ export class VenueDay {
     if (dice === 1) return this.send("ticketing.return-tickets", { tickets, keptAmount: 50 });
     if (dice === 2) return this.send("ticketing.transfer-tickets", { tickets, toAccountId: accountId });
     if (dice === 3) return this.send("ticketing.exchange-tickets", { tickets, showId, seats: [{ seat }] });
-    const hold = await this.send("ticketing.hold-seats", { showId, accountId, seats: [{ seat }, { seat: seat + 1 }] });
+    const hold = await this.send("ticketing.hold-seats", {
+      showId,
+      accountId,
+      seats: [{ seat }, { seat: seat + 1 }],
+    });
     if (hold === undefined) return undefined;
     const { holdId } = hold;
     const sale = await (dice < 6
@@ -127,12 +169,10 @@ export class VenueDay {
     const { random, assetId } = this;
     const money = { accountId: random.pick(this.accountIds), assetId, amount: random.between(1, 9_999) };
     const dice = random.below(4);
-    if (dice === 0) return this.send("accounts.transfer", { ...money, toAccountId: random.pick(this.accountIds) });
+    if (dice === 0)
+      return this.send("accounts.transfer", { ...money, toAccountId: random.pick(this.accountIds) });
     if (dice === 1) return this.send("accounts.withdraw", money);
-    if (dice === 2) {
-      const asked = await this.send("accounts.request-withdrawal", { ...money, destination: GUEST_NAME, isManual: true });
-      return asked && this.send("accounts.cancel-withdrawal", { accountId: money.accountId, withdrawalId: asked["withdrawalId"] });
-    }
+    if (dice === 2) return this.send("accounts.request-withdrawal", { ...money, destination: GUEST_NAME });
     const deposit = { ...money, reference: `${GUEST_NAME} ${++this.count}` };
     await this.send("accounts.credit-deposit", deposit);
     return this.send("accounts.reverse-deposit", deposit);

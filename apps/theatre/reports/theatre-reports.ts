@@ -16,7 +16,16 @@ const receipts: Report = {
   doc: "Each receipt of the ticket office. A refund has negative amounts.",
   columns: [
     ...["time", "payee_account_id", "receipt_number", "account_id", "order_id", "show_id", "show", "way"],
-    ...["clerk_principal_id", "is_fee", "is_deposit", "asset", "amount", "tax_ppm", "tax_amount", "kept_amount"],
+    ...[
+      "clerk_principal_id",
+      "is_fee",
+      "is_deposit",
+      "asset",
+      "amount",
+      "tax_ppm",
+      "tax_amount",
+      "kept_amount",
+    ],
   ],
   sql: `
     SELECT event_time, payee_account_id, receipt_number, account_id, order_id, show_id, show, way,
@@ -53,7 +62,17 @@ const tickets: Report = {
   name: "tickets",
   doc: "Each ticket with its present holder and place, refunded ones included. The price includes the booking fee.",
   columns: [
-    ...["time", "ticket_id", "account_id", "show_id", "show", "section_number", "row_name", "label", "category"],
+    ...[
+      "time",
+      "ticket_id",
+      "account_id",
+      "show_id",
+      "show",
+      "section_number",
+      "row_name",
+      "label",
+      "category",
+    ],
     ...["product_name", "asset", "price", "status", "refunded_at"],
   ],
   // As `SoldTickets`. Only receipts tell the asset of a show.
@@ -86,12 +105,15 @@ const tickets: Report = {
     const showOf = showFinderOf(source);
     // Shows that have left memory are in no list.
     const assetIds = new Map<number, number | undefined>();
-    for await (const { showId } of source.list<{ showId: number }>("ticketing.shows")) assetIds.set(showId, undefined);
+    for await (const { showId } of source.list<{ showId: number }>("ticketing.shows"))
+      assetIds.set(showId, undefined);
     for await (const { showId, assetId } of receiptsOf(source, { fromUs })) assetIds.set(showId, assetId);
     assetIds.delete(0);
     for (const [showId, paidAssetId] of assetIds) {
       const { name, assetId = paidAssetId } = await showOf(showId);
-      for await (const ticket of source.list<TicketPage["tickets"][number]>("ticketing.sold-tickets", { showId })) {
+      for await (const ticket of source.list<TicketPage["tickets"][number]>("ticketing.sold-tickets", {
+        showId,
+      })) {
         if (ticket.boughtAtUs < fromUs || ticket.boughtAtUs >= toUs) continue;
         const asset = await assetOf(assetId!);
         yield {
@@ -120,7 +142,15 @@ const showUnit: TableUnit<NamedShow> = {
   name: "show",
   formOf: (field) =>
     field === "showId"
-      ? ["show", { example: "Hamlet", doc: "name of the show", read: () => undefined, write: (_id, { thing }) => thing?.name }]
+      ? [
+          "show",
+          {
+            example: "Hamlet",
+            doc: "name of the show",
+            read: () => undefined,
+            write: (_id, { thing }) => thing?.name,
+          },
+        ]
       : undefined,
   find: findShow,
 };
@@ -140,7 +170,9 @@ export const theatreReports: Reports = {
   units: [showUnit],
   // A card's token can be charged, and a mail server's refusal quotes the address.
   columnsOf: (event, field) =>
-    ["ticketing.PaymentDue.cardToken", "ticketing.OrderNoted.failure"].includes(`${event}.${field}`) ? [] : undefined,
+    ["ticketing.PaymentDue.cardToken", "ticketing.OrderNoted.failure"].includes(`${event}.${field}`)
+      ? []
+      : undefined,
 };
 
 async function findShow(lookUp: Lookup, showId: number): Promise<NamedShow | undefined> {

@@ -4,7 +4,17 @@ import type { Report, ReportRow } from "@lockstep/host/ports/reports";
 import type { exchangeHistory } from "../client/trading-api.ts";
 import { findMarket, QUOTE_ASSETS } from "./report-markets.ts";
 
-const OF_TRADE = ["time", "market_id", "market", "trade_id", "price", "quantity", "quote_asset", "quote_amount", "busted_at"];
+const OF_TRADE = [
+  "time",
+  "market_id",
+  "market",
+  "trade_id",
+  "price",
+  "quantity",
+  "quote_asset",
+  "quote_amount",
+  "busted_at",
+];
 const OF_SIDE = ["account_id", "order_id", "client_order_id", "liquidity", "fee", "rebate"];
 const SIDES = { buy: "buyer", sell: "seller" };
 
@@ -22,7 +32,10 @@ export const fills: Report = {
     const marketOf = finderOf(source, "market", findMarket);
     for await (const accountId of accountIdsOf(source)) {
       const filter = { accountId, ...source.period };
-      for await (const fill of source.list<exchangeHistory.FillList["fills"][number]>("exchange.fills", filter)) {
+      for await (const fill of source.list<exchangeHistory.FillList["fills"][number]>(
+        "exchange.fills",
+        filter,
+      )) {
         const market = await marketOf(fill.marketId);
         yield {
           time: timeText(fill.timeUs),
@@ -70,7 +83,10 @@ export const trades: Report = {
         continue;
       }
       unpaired.delete(key);
-      const ofSides = sideColumns.map(({ side, column, name }) => [name, (fill["side"] === side ? fill : other)[column]]);
+      const ofSides = sideColumns.map(({ side, column, name }) => [
+        name,
+        (fill["side"] === side ? fill : other)[column],
+      ]);
       yield { ...fill, ...Object.fromEntries(ofSides) };
     }
     // What is left was traded during the export, after the account of its other side was read.

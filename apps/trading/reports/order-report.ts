@@ -12,7 +12,8 @@ type ClosedOrder = exchangeHistory.ClosedOrderList["orders"][number];
  * orders in the node instead would take an `UPDATE` for each event, and their state would have to survive a failover.
  */
 const CHANGES: Readonly<Record<string, string>> = {
-  exchange_order_filled: "CASE WHEN remaining = 0 THEN 'filled' ELSE 'partlyFilled' END, NULL, NULL::numeric, NULL::numeric",
+  exchange_order_filled:
+    "CASE WHEN remaining = 0 THEN 'filled' ELSE 'partlyFilled' END, NULL, NULL::numeric, NULL::numeric",
   exchange_order_amended: "NULL, NULL, nullif(price, 0), quantity",
   exchange_order_waits: "'waiting', NULL, nullif(price, 0), quantity",
   exchange_order_triggered: "'open', NULL, nullif(price, 0), quantity",
@@ -26,7 +27,8 @@ export const orderIndexes: Readonly<Record<string, string>> = Object.fromEntries
 );
 
 const changes = Object.entries(CHANGES).map(
-  ([table, values]) => `SELECT event_position, event_step, ${values} FROM ${table} WHERE order_id = a.order_id`,
+  ([table, values]) =>
+    `SELECT event_position, event_step, ${values} FROM ${table} WHERE order_id = a.order_id`,
 );
 const lastValues = CHANGED.map(
   (name) =>
@@ -37,7 +39,17 @@ export const orders: Report = {
   name: "orders",
   doc: "Each accepted order in its present state. Its sums include fills that were busted.",
   columns: [
-    ...["time", "market_id", "market", "account_id", "order_id", "client_order_id", "side", "type", "time_in_force"],
+    ...[
+      "time",
+      "market_id",
+      "market",
+      "account_id",
+      "order_id",
+      "client_order_id",
+      "side",
+      "type",
+      "time_in_force",
+    ],
     ...[...CHANGED, "executed", "quote_asset", "quote_amount", "fee"],
   ],
   sql: `

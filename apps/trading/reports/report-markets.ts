@@ -8,13 +8,19 @@ export const QUOTE_ASSETS = `(
 
 /** Finds a market, also a delisted one. */
 export async function findMarket(lookUp: Lookup, marketId: number): Promise<Market | undefined> {
-  const terms = (await lookUp<MarketTerms>("exchange.market", { marketId })) ?? (await formerTerms(lookUp, marketId));
+  const terms =
+    (await lookUp<MarketTerms>("exchange.market", { marketId })) ?? (await formerTerms(lookUp, marketId));
   if (terms === undefined) return undefined;
-  const [base, quote] = [await findAsset(lookUp, terms.baseAssetId), await findAsset(lookUp, terms.quoteAssetId)];
+  const [base, quote] = [
+    await findAsset(lookUp, terms.baseAssetId),
+    await findAsset(lookUp, terms.quoteAssetId),
+  ];
   return base && quote && new Market(terms, base, quote);
 }
 
 async function formerTerms(lookUp: Lookup, marketId: number): Promise<MarketTerms | undefined> {
-  const page = await lookUp<{ markets: readonly MarketTerms[] }>("exchange.former-markets", { beforeId: marketId + 1 });
+  const page = await lookUp<{ markets: readonly MarketTerms[] }>("exchange.former-markets", {
+    beforeId: marketId + 1,
+  });
   return page?.markets.find((terms) => terms.marketId === marketId);
 }

@@ -1,6 +1,11 @@
 import type { NodeCore, NodeParts } from "../node-parts.ts";
 import type { ClusterStatus, LeaderState } from "@lockstep/domain/contract/cluster-port";
-import type { BackupFigures, HistoryFigures, PublishFigures, NodeStatus } from "../../client/admin-messages.ts";
+import type {
+  BackupFigures,
+  HistoryFigures,
+  PublishFigures,
+  NodeStatus,
+} from "../../client/admin-messages.ts";
 import { MemberRole } from "../../client-protocol/frame.ts";
 import { effectFigures } from "../../effects/effect-listing.ts";
 import { limits } from "../../limits.ts";

@@ -4,7 +4,19 @@ import { accountsRejections } from "../accounts-rejections.ts";
 import { extensionName } from "../custody/custody-definitions.ts";
 import { origin } from "../funding/funding-definitions.ts";
 import { defineContract } from "../../contract/define-contract.ts";
-import { ascii, bool, enumOf, enumeration, group, i53, optional, since, u8, u32, u53 } from "../../contract/fields.ts";
+import {
+  ascii,
+  bool,
+  enumOf,
+  enumeration,
+  group,
+  i53,
+  optional,
+  since,
+  u8,
+  u32,
+  u53,
+} from "../../contract/fields.ts";
 import {
   completeSinceUs,
   cursor,

@@ -23,7 +23,11 @@ export async function reportNamed({ reports = [] }: Application, name: string): 
 }
 
 /** Writes a report of the whole venue to the standard output. */
-export async function exportReport(cluster: NamedCluster, report: Report, options: ReportOptions): Promise<void> {
+export async function exportReport(
+  cluster: NamedCluster,
+  report: Report,
+  options: ReportOptions,
+): Promise<void> {
   const { columns } = report;
   let page: ReportRow[] = [];
   let isFirst = true;
@@ -42,7 +46,10 @@ export async function exportReport(cluster: NamedCluster, report: Report, option
   await writePage(false);
 }
 
-async function sourceOf(cluster: NamedCluster, { from = 0, to = Number.MAX_SAFE_INTEGER - 1 }: ReportOptions): Promise<ReportSource> {
+async function sourceOf(
+  cluster: NamedCluster,
+  { from = 0, to = Number.MAX_SAFE_INTEGER - 1 }: ReportOptions,
+): Promise<ReportSource> {
   const client = await cluster.gatewayClient<Api>();
   const catalog = new Catalog(allProtocolsOf(cluster.application));
   return {

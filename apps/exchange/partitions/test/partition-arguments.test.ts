@@ -14,3 +14,8 @@ test("each partition has a log of its own on NATS servers, also when the address
   expect(logOf("--log", "nats://user:pass@a:4222/test")).toBe("nats://user:pass@a:4222/test-2");
   expect(logOf("--log=nats://a:4222/test")).toBe("--log=nats://a:4222/test-2");
 });
+
+test("each partition publishes to a schema of its own", () => {
+  const given = ["--partition", "2", "--publish", "postgres://me@db/venue"];
+  expect(nodeArguments(given).at(-1)).toBe("postgres://me@db/venue?schema=lockstep_2");
+});

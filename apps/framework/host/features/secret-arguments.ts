@@ -8,5 +8,8 @@ import { withoutPostgresPassword } from "./publish/postgres/postgres-address.ts"
  * @throws CodedError
  */
 export function withoutSecrets(words: readonly string[], environment: NodeJS.ProcessEnv): string[] {
-  return withoutMailPassword(withoutNatsLogins(withoutPostgresPassword(words, environment), environment), environment);
+  return withoutMailPassword(
+    withoutNatsLogins(withoutPostgresPassword(words, environment), environment),
+    environment,
+  );
 }

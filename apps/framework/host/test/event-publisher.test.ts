@@ -106,7 +106,10 @@ test.skipIf(natsMissing !== undefined)(
       [7, 30],
       [7, 60], // A node that was restarted.
     ] as const) {
-      const stream = natsStreamOf({ protocols: [] }, { address: `${address}/ticks`, clusterId, directory: makeDirectory(), notice: () => {} });
+      const stream = natsStreamOf(
+        { protocols: [] },
+        { address: `${address}/ticks`, clusterId, directory: makeDirectory(), notice: () => {} },
+      );
       const publisher = await openOn(stream);
       take(publisher, 1, 30, 1_000);
       take(publisher, 31, through, 2_000);
@@ -224,4 +227,25 @@ test("events that the stream has lost are published again", async () => {
   await again.flush();
   const positions = stream.messages.map(({ position }) => position);
   expect(positions).toEqual(Array.from({ length: 60 }, (_, at) => Math.floor(at / 2) + 1));
+});
+
+test("a stream of one log is filled from its own end, whatever the node has noted for another destination", async () => {
+  const stream = Object.assign(new UnreliableStream(), { otherLogAdvice: "Rename it." });
+  const first = await openOn(stream, { place: { position: 90, step: LAST_STEP } });
+  expect(first.cursor.position).toBe(0);
+  take(first, 1, 20);
+  await first.flush();
+  const second = await openOn(stream, { place: { position: 90, step: LAST_STEP, sequence: 3 } });
+  expect(second.cursor).toEqual({ position: 20, step: 1 });
+});
+
+test("a node skips what others have published only after it has found one of its own events there", async () => {
+  const stream = Object.assign(new UnreliableStream(), { otherLogAdvice: "Rename it." });
+  const [writer, other] = [await openOn(stream), await openOn(stream)];
+  take(writer, 1, 20);
+  await writer.flush();
+  expect(await other.skipPublished()).toBe(false);
+  take(other, 1, 2);
+  await other.flush();
+  expect([await other.skipPublished(), other.cursor]).toEqual([true, { position: 20, step: 1 }]);
 });

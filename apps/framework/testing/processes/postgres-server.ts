@@ -12,7 +12,9 @@ const START_SECONDS_MAX = 30;
 /** PostgreSQL refuses to run as root. The capability lets it pass through root's private folders, such as `/root`. */
 const AS_USER =
   process.getuid?.() === 0
-    ? "setpriv --reuid=65534 --regid=65534 --clear-groups --inh-caps=+dac_override --ambient-caps=+dac_override".split(" ")
+    ? "setpriv --reuid=65534 --regid=65534 --clear-groups --inh-caps=+dac_override --ambient-caps=+dac_override".split(
+        " ",
+      )
     : [];
 
 /** Folder of `postgres` and `initdb`; undefined if they are not installed. */
@@ -46,7 +48,10 @@ export class PostgresServer {
     this.url = `postgres://postgres@127.0.0.1:${port}/postgres`;
   }
 
-  static async start({ directory = makeDirectory(), settings = [] }: PostgresOptions = {}): Promise<PostgresServer> {
+  static async start({
+    directory = makeDirectory(),
+    settings = [],
+  }: PostgresOptions = {}): Promise<PostgresServer> {
     const parent = mkdtempSync(join(directory, "postgres-"));
     if (AS_USER.length > 0) chmodSync(parent, 0o777);
     const data = join(parent, "data");
@@ -65,7 +70,12 @@ export class PostgresServer {
   }
 
   async startAgain(): Promise<void> {
-    const settings = ["listen_addresses=127.0.0.1", "unix_socket_directories=", `port=${this.port}`, ...this.settings];
+    const settings = [
+      "listen_addresses=127.0.0.1",
+      "unix_socket_directories=",
+      `port=${this.port}`,
+      ...this.settings,
+    ];
     const [program, ...args] = [...AS_USER, join(postgresFolder()!, "postgres"), "-D", this.data];
     this.program = new Program(program, [...args, ...settings.flatMap((setting) => ["-c", setting])], {
       workingDirectory: this.data,

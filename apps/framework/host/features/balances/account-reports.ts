@@ -8,7 +8,9 @@ import type { Lookup, OwnColumn, Report, Reports, ReportSource } from "../../por
 /** Finds an asset, also a retired one. */
 export async function findAsset(lookUp: Lookup, assetId: number): Promise<Asset | undefined> {
   const page = await lookUp<{ assets: readonly Asset[] }>("accounts.assets", pageWith(assetId));
-  return page?.assets.find((asset) => asset.assetId === assetId) ?? lookUp("accounts.retired-asset", { assetId });
+  return (
+    page?.assets.find((asset) => asset.assetId === assetId) ?? lookUp("accounts.retired-asset", { assetId })
+  );
 }
 
 /** Makes a function that asks for each instrument once. @throws RangeError from it, if the cluster no longer knows one */
@@ -28,8 +30,10 @@ export function finderOf<Found>(
 
 /** Lists the accounts that have ever had money. */
 export async function* accountIdsOf({ lookUp }: ReportSource): AsyncIterable<number> {
-  for (let afterId = 0; ; ) {
-    const page = await lookUp<{ accounts: { accountId: number }[] }>("accounts.statement-accounts", { afterId });
+  for (let afterId = 0; ;) {
+    const page = await lookUp<{ accounts: { accountId: number }[] }>("accounts.statement-accounts", {
+      afterId,
+    });
     if (page === undefined) throw new Error("this node has no history of accounts: ask one that has");
     if (page.accounts.length === 0) return;
     for ({ accountId: afterId } of page.accounts) yield afterId;
@@ -62,7 +66,10 @@ const statementLines: Report = {
       const assets = await Array.fromAsync(source.list<Asset>("accounts.statement-assets", filter));
       for (const assetId of new Set(assets.map((each) => each.assetId))) {
         const asset = await assetOf(assetId);
-        const lines = source.list<StatementPage["changes"][number]>("accounts.statement", { ...filter, assetId });
+        const lines = source.list<StatementPage["changes"][number]>("accounts.statement", {
+          ...filter,
+          assetId,
+        });
         for await (const line of lines) {
           yield {
             time: timeText(line.timeUs),

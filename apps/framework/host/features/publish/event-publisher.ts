@@ -192,7 +192,9 @@ export class EventPublisher implements EventTaker {
         const batch = this.pending.slice(0, stream.batchMax);
         if (batch.length === 0) return;
         if (stream.otherLogAdvice !== undefined && this.last !== undefined && !isAfter(batch[0], this.last)) {
-          throw new Error(`it has the events of an earlier cluster with the same id. ${stream.otherLogAdvice}`);
+          throw new Error(
+            `it has the events of an earlier cluster with the same id. ${stream.otherLogAdvice}`,
+          );
         }
         await stream.append(batch, this.sequence!);
         this.isOwnStream = true;

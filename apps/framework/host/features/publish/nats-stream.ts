@@ -15,7 +15,10 @@ export interface NatsStreamOptions {
 }
 
 /** Writes events to JetStream as JSON. It connects at the first request, which reports servers that are down. */
-export function natsStreamOf({ protocols }: Pick<Application, "protocols">, options: NatsStreamOptions): EventStream {
+export function natsStreamOf(
+  { protocols }: Pick<Application, "protocols">,
+  options: NatsStreamOptions,
+): EventStream {
   const { address, clusterId, directory, notice } = options;
   const logger = { info: () => {}, warn: (_facts: object, text: string) => notice(text) };
   const keys = new StoredKeys(directory);

@@ -48,7 +48,8 @@ export function publishHooks(setup: NodeSetup): NodeHooks {
       const thread = { name: "publishing", path, data: () => data, feed, gatherMs, logger };
       publisher = new EventThread(thread, (word) => {
         if (word.kind === "progress") return lag.reached(word.position, word.timeUs);
-  const answer = (texts: ToPublisher["texts"]): void => publisher.tell({ kind: "texts", id: word.id, texts });
+        const answer = (texts: ToPublisher["texts"]): void =>
+          publisher.tell({ kind: "texts", id: word.id, texts });
         void textsOf(word.questions).then(answer, ({ message }: Error) =>
           answer(new Error(`the cluster cannot be asked for symbols and decimals: ${message}`)),
         );

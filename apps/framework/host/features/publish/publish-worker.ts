@@ -36,7 +36,8 @@ const NOTE_MS = 1_000;
 const data = workerData as PublishThreadData;
 const port = parentPort!;
 const { application } = (await import(data.application)) as { application: Application };
-const tell = (word: FromTaker | FromPublisher, memory: ArrayBuffer[] = []): void => port.postMessage(word, memory);
+const tell = (word: FromTaker | FromPublisher, memory: ArrayBuffer[] = []): void =>
+  port.postMessage(word, memory);
 const notice = (text: string): void => tell({ kind: "notice", text });
 let notedMs = 0;
 let noteTimer: NodeJS.Timeout | undefined;
@@ -87,7 +88,8 @@ intake.begin();
 /** Loads only the driver that is needed. */
 async function openStream(): Promise<EventStream> {
   const options = { ...data, notice: (text: string) => notice(`publishing: ${text}`) };
-  if (!isPostgresUrl(data.address)) return (await import("./nats-stream.ts")).natsStreamOf(application, options);
+  if (!isPostgresUrl(data.address))
+    return (await import("./nats-stream.ts")).natsStreamOf(application, options);
   const { PostgresStream } = await import("./postgres/postgres-stream.ts");
   const { EventTables } = await import("./postgres/event-tables.ts");
   return new PostgresStream({

@@ -10,7 +10,8 @@ export interface StreamAddress extends Omit<NatsAddress, "servers"> {
 }
 
 const DEFAULT_STREAM = "lockstep";
-const EXPECTED = "it takes NATS servers and a stream, such as nats://127.0.0.1:4222/lockstep, or postgres://user@host/database";
+const EXPECTED =
+  "it takes NATS servers and a stream, such as nats://127.0.0.1:4222/lockstep, or postgres://user@host/database";
 
 /** @throws RangeError */
 export function parseStreamAddress(text: string): StreamAddress {

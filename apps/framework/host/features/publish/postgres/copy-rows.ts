@@ -44,7 +44,9 @@ export class CopyRows {
       const lines = new Map<EventTable, string[]>();
       for (const { entry, view, offset, position, step, timeUs } of events) {
         const table = this.tables.ofEvents[entry.channel.schemaId][entry.templateId]!;
-        this.add(lines, table, `${position}\t${step}\t${this.timeText(timeUs)}`, [entry.toJson(view, offset)]);
+        this.add(lines, table, `${position}\t${step}\t${this.timeText(timeUs)}`, [
+          entry.toJson(view, offset),
+        ]);
       }
       if (this.questions.size === 0) {
         return new Map(lines.entries().map(([table, own]) => [table, `${own.join("\n")}\n`]));

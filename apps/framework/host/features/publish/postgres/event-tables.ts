@@ -71,9 +71,13 @@ export class EventTables {
         if (contract.channels[event.channel].replaces !== undefined) continue;
         const table = `${snake(contract.storedAs ?? contract.name)}_${snake(event.formerNames?.[0] ?? name)}`;
         const path = `${contract.name}.${name}`;
-        (this.ofEvents[contract.schemaId] ??= [])[event.id] = this.add(path, table, event.doc, EVENT_COLUMNS, [
-          event.fields,
-        ]);
+        (this.ofEvents[contract.schemaId] ??= [])[event.id] = this.add(
+          path,
+          table,
+          event.doc,
+          EVENT_COLUMNS,
+          [event.fields],
+        );
       }
     }
   }
@@ -92,11 +96,21 @@ export class EventTables {
       .flatMap(([field, definition]) => this.columnsOf(event, field, definition, levels))
       .map((column) => ({ ...column, name: claim(column.name, taken) }));
     const lists = new Map<string, EventTable>();
-    const table = { name: claim(name, new Set(this.all.map((each) => each.name))), doc, keys, columns, lists };
+    const table = {
+      name: claim(name, new Set(this.all.map((each) => each.name))),
+      doc,
+      keys,
+      columns,
+      lists,
+    };
     this.all.push(table);
     for (const [field, list] of fields) {
       if (list.kind !== "group") continue;
-      const index = { name: `${snake(field)}_index`, type: "bigint", doc: "number of the entry, from 0" } as const;
+      const index = {
+        name: `${snake(field)}_index`,
+        type: "bigint",
+        doc: "number of the entry, from 0",
+      } as const;
       const below = [...levels, list.fields];
       lists.set(field, this.add(event, `${name}_${snake(field)}`, list.doc, [...keys, index], below));
     }
@@ -113,7 +127,9 @@ export class EventTables {
     if (own !== undefined) return own;
     if (definition.kind === "group" || isPrivate(definition)) return [];
     if ("format" in definition) {
-      return (definition.declared ?? []).flatMap((custom) => (isPrivate(custom) ? [] : customColumn(field, custom)));
+      return (definition.declared ?? []).flatMap((custom) =>
+        isPrivate(custom) ? [] : customColumn(field, custom),
+      );
     }
     const { doc, unit } = definition;
     const plain: Column = { name: snake(field), type: typeOf(definition), doc, read: (row) => row[field] };
@@ -139,7 +155,9 @@ export class EventTables {
 }
 
 function isPrivate(field: FieldDefinition | CustomField): boolean {
-  return ("personal" in field && field.personal !== undefined) || ("isSecret" in field && field.isSecret === true);
+  return (
+    ("personal" in field && field.personal !== undefined) || ("isSecret" in field && field.isSecret === true)
+  );
 }
 
 function customColumn(field: string, { name, type, doc }: CustomField): Column {

@@ -54,7 +54,9 @@ export async function prepareSchema(client: Client, options: SchemaOptions): Pro
     );
   }
   const indexes = Object.assign({}, ...tables.reports.map((each) => each.indexes)) as Record<string, string>;
-  const changes = tables.all.flatMap((table) => changesOf(table, relations.get(table.name), indexes[table.name]));
+  const changes = tables.all.flatMap((table) =>
+    changesOf(table, relations.get(table.name), indexes[table.name]),
+  );
   await client.query([`UPDATE ${CURSOR_TABLE} SET event_count = 0 WHERE false`, ...changes].join(";\n"));
   for (const view of tables.reports.flatMap(({ views }) => views)) {
     await replaceView(client, view, relations.get(view.name), options);
@@ -89,11 +91,14 @@ async function relationsOf(client: Client, schema: string): Promise<Map<string, 
 
 function changesOf(table: EventTable, present: Relation | undefined, indexed: string | undefined): string[] {
   const name = quoted(table.name);
-  if (present?.mayInsert === false) throw new Error(`permission denied for table ${table.name}: grant INSERT`);
+  if (present?.mayInsert === false)
+    throw new Error(`permission denied for table ${table.name}: grant INSERT`);
   const all = [...table.keys, ...table.columns];
   const other = all.find((column) => (present?.columns[column.name] ?? column.type) !== column.type);
   if (other !== undefined) {
-    throw new Error(`the column ${table.name}.${other.name} must have the type ${other.type}: alter or rename it`);
+    throw new Error(
+      `the column ${table.name}.${other.name} must have the type ${other.type}: alter or rename it`,
+    );
   }
   const missing = all.filter((column) => present?.columns[column.name] === undefined);
   if (missing.length === 0) return [];

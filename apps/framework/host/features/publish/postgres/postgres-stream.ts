@@ -24,7 +24,8 @@ const WORK_MS_MAX = 60_000;
  * A node that hangs in a transaction would keep the others from the cursor. A change of a table that waits for a long query
  * would hold up all later readers.
  */
-const LIMITS = "SET idle_in_transaction_session_timeout = '20s'; SET statement_timeout = '30s'; SET lock_timeout = '10s'";
+const LIMITS =
+  "SET idle_in_transaction_session_timeout = '20s'; SET statement_timeout = '30s'; SET lock_timeout = '10s'";
 
 /**
  * The tables of events in a schema of PostgreSQL. A transaction adds rows and moves the cursor, and only if the cursor is where
@@ -96,7 +97,9 @@ export class PostgresStream implements EventStream {
     } catch (error) {
       this.drop(client);
       const { host, port, database } = client;
-      throw new Error(`PostgreSQL at ${host}:${port}/${database}: ${reasonOf(error as Error)}`, { cause: error });
+      throw new Error(`PostgreSQL at ${host}:${port}/${database}: ${reasonOf(error as Error)}`, {
+        cause: error,
+      });
     } finally {
       clearTimeout(timer);
       client.off("error", broken.reject);
