@@ -20,7 +20,7 @@ export interface EventIntakeOptions {
    */
   readonly onTaken: (replayed?: number) => Promise<void> | void;
   /** Called before a replay. @returns true if the taker has moved on, and so may need none */
-  readonly onMissed?: (throughPosition: number) => Promise<boolean>;
+  readonly onMissed?: () => Promise<boolean>;
   /** Called when no replay gives the next events. @returns true if the taker got them elsewhere */
   readonly onGap?: (throughPosition: number) => Promise<boolean>;
   /** Called before events are left out. @returns why they may not be: the taker then waits. By default they are left out */
@@ -97,7 +97,7 @@ export class EventIntake {
   private async catchUp(throughPosition: number): Promise<void> {
     const { onGap = () => Promise.resolve(false), onTaken, tell } = this.options;
     await onTaken(); // A taker that cannot follow the load pauses before it verifies and replays the log.
-    if (await this.options.onMissed?.(throughPosition)) return this.begin();
+    if (await this.options.onMissed?.()) return this.begin();
     this.machine = await this.readLog(throughPosition, 0);
     if (this.machine === undefined && !(await onGap(throughPosition))) {
       this.machine = await this.readLog(throughPosition, Infinity);

@@ -80,6 +80,8 @@ export class EventPublisher implements EventTaker {
   /** Place of the last event taken; the stream may not have it yet. */
   private reached: EventCursor;
   private pending: TakenEvent[] = [];
+  /** Size of the stretches that were taken since no event has waited. */
+  private takenBytes = 0;
   /** Undefined when the end of the stream has to be read again. */
   private sequence: number | undefined;
   /** The last event in the stream when its end was read. */
@@ -102,14 +104,21 @@ export class EventPublisher implements EventTaker {
     return this.reached;
   }
 
-  /** Place to begin from after a restart. Valid after `flush`. */
+  /** Place to begin from after a restart. */
   get published(): PublishedPlace {
-    return { position: this.reached.position, step: this.reached.step, sequence: this.knownSequence };
+    const [first] = this.pending;
+    const { position, step } = first ? { position: first.position - 1, step: LAST_STEP } : this.reached;
+    return { position, step, sequence: this.knownSequence };
   }
 
-  /** Events that are taken, and not known to be in the stream. */
-  get waiting(): readonly EventTime[] {
-    return this.pending;
+  /** The first event that is taken, and not known to be in the stream. */
+  get oldestWaiting(): EventTime | undefined {
+    return this.pending.at(0);
+  }
+
+  /** Upper bound of the memory that such events hold. */
+  get waitingBytes(): number {
+    return this.pending.length === 0 ? 0 : this.takenBytes;
   }
 
   /** Reads the end of the stream. */
@@ -119,6 +128,7 @@ export class EventPublisher implements EventTaker {
   }
 
   take(stretch: EventStretch): void {
+    this.takenBytes = this.waitingBytes + stretch.records.length;
     const own = { ...stretch, records: stretch.records.slice() }; // A replay reuses the memory for its next batch.
     this.reached = takeStretch(own, this.reached, (view, record, at) =>
       this.add(view, record + RECORD_HEADER_BYTES, at),
@@ -183,8 +193,13 @@ export class EventPublisher implements EventTaker {
     return (this.lastRefusal = refusal);
   }
 
-  /** Settled when the stream has all events taken so far. @throws StreamShrankError */
-  async flush(): Promise<void> {
+  /**
+   * Settled when the stream has all events, also those that are taken meanwhile. One call runs at a time.
+   *
+   * @param onProgress called after each attempt to write
+   * @throws StreamShrankError
+   */
+  async flush(onProgress?: () => void): Promise<void> {
     while (this.pending.length > 0) {
       await this.tryTo(async () => {
         if (this.sequence === undefined) await this.findEnd();
@@ -201,6 +216,7 @@ export class EventPublisher implements EventTaker {
         this.knownSequence = this.sequence! += batch.length;
         this.pending.splice(0, batch.length);
       });
+      onProgress?.();
     }
   }
 

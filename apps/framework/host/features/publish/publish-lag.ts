@@ -22,7 +22,7 @@ export class PublishLag {
     return { position: this.position, lag, lagSeconds };
   }
 
-  /** @param timeUs cluster time of an event near that position; 0 if unknown */
+  /** @param timeUs cluster time of the next event; 0 if unknown */
   reached(position: number, timeUs: number): void {
     this.position = position;
     if (timeUs > 0) this.sinceMs = timeUs / 1_000;

@@ -20,7 +20,7 @@ export interface PublishThreadData extends TakerThreadData {
 }
 
 export type FromPublisher =
-  /** @param timeUs cluster time of the last event that the thread has begun to write */
+  /** @param timeUs cluster time of the oldest event that waits in the thread; 0 if none does */
   | { readonly kind: "progress"; readonly position: number; readonly timeUs: number }
   | { readonly kind: "ask"; readonly id: string; readonly questions: readonly TextQuestion[] };
 
@@ -32,6 +32,8 @@ export interface ToPublisher {
 }
 
 const NOTE_MS = 1_000;
+/** Size of the events that wait in memory. Later ones stay in the node's ring, and then in its log. */
+const WAITING_BYTES_MAX = 16 * 2 ** 20;
 
 const data = workerData as PublishThreadData;
 const port = parentPort!;
@@ -42,8 +44,7 @@ const notice = (text: string): void => tell({ kind: "notice", text });
 let notedMs = 0;
 let noteTimer: NodeJS.Timeout | undefined;
 const asked = new Map<string, PromiseWithResolvers<(string | undefined)[]>>();
-/** Position at which the replay of the log ends. */
-let replayEnd = 0;
+let writing: Promise<void> | undefined;
 
 const stream = await openStream();
 const publisher = new EventPublisher({
@@ -60,9 +61,10 @@ const intake = new EventIntake({
   application,
   taker: publisher,
   tell,
-  async onTaken(replayed = Infinity) {
-    // The slices of a quiet log are tiny, and each write waits for a disk.
-    if (replayed >= replayEnd || publisher.waiting.length >= stream.batchMax / 2) await flush();
+  async onTaken() {
+    // The next events are taken while these are written, so that a slow answer makes the next write larger, not later.
+    const written = flush();
+    if (publisher.waitingBytes >= WAITING_BYTES_MAX) await written;
   },
   async onGap(throughPosition) {
     await flush();
@@ -70,8 +72,8 @@ const intake = new EventIntake({
     return false;
   },
   refuseGap: (end, cause) => publisher.refuseGap(end, cause),
-  async onMissed(throughPosition) {
-    replayEnd = throughPosition;
+  async onMissed() {
+    await flush();
     return publisher.skipPublished();
   },
 });
@@ -106,12 +108,23 @@ async function openStream(): Promise<EventStream> {
   });
 }
 
-async function flush(): Promise<void> {
-  const [first, last] = [publisher.waiting.at(0), publisher.waiting.at(-1)];
-  if (first !== undefined) tell({ kind: "progress", position: first.position - 1, timeUs: first.timeUs });
-  await publisher.flush();
-  tell({ kind: "progress", position: wholePosition(publisher.published), timeUs: last?.timeUs ?? 0 });
-  noteSoon(publisher.published);
+/** Settled when all events taken so far are written. A failure ends the thread. */
+function flush(): Promise<void> {
+  if (publisher.oldestWaiting === undefined && writing === undefined) return Promise.resolve(report());
+  return (writing ??= write());
+}
+
+async function write(): Promise<void> {
+  report();
+  do await publisher.flush(report);
+  while (publisher.oldestWaiting !== undefined);
+  writing = undefined;
+}
+
+function report(): void {
+  const { published, oldestWaiting } = publisher;
+  tell({ kind: "progress", position: wholePosition(published), timeUs: oldestWaiting?.timeUs ?? 0 });
+  noteSoon(published);
 }
 
 async function stop(): Promise<void> {

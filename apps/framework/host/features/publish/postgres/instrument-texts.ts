@@ -10,6 +10,8 @@ export type TextQuestion = readonly [conversionIndex: number, instrumentId: numb
 /** @returns a text for each question; undefined if the cluster does not know the instrument */
 export type InstrumentTexts = (questions: readonly TextQuestion[]) => Promise<(string | undefined)[]>;
 
+const QUESTIONS_AT_ONCE = 1_000;
+
 /** Answers on the node's main thread, because events do not tell an asset's decimals or a market's tick size. */
 export function instrumentTextsOf({ conversions }: EventTables, cluster: GatewayCluster): InstrumentTexts {
   const lookUp: Lookup = (query, fields) =>
@@ -20,20 +22,19 @@ export function instrumentTextsOf({ conversions }: EventTables, cluster: Gateway
     return sources.getOrInsertComputed(unit, () => unit.open(cluster)).named(id);
   };
   return async (questions) => {
-    const found = new Map<string, unknown>();
-    const texts: (string | undefined)[] = [];
-    for (const [index, id, value] of questions) {
+    const found = new Map<string, Promise<unknown>>();
+    const answer = async ([index, id, value]: TextQuestion): Promise<string | undefined> => {
       const { readable } = conversions[index];
       const { unit } = readable;
-      if (unit === undefined) {
-        texts.push(readable.write(value, NO_SCOPE, false));
-        continue;
-      }
-      const key = `${unit.name} ${id}`;
-      if (!found.has(key)) found.set(key, await find(unit, id).catch(unlessUnknown));
-      const thing = found.get(key);
+      if (unit === undefined) return readable.write(value, NO_SCOPE, false);
+      const thing = await found.getOrInsertComputed(`${unit.name} ${id}`, () => find(unit, id).catch(unlessUnknown));
       const list = { idOf: () => id, withId: () => thing, named: () => thing };
-      texts.push(thing === undefined ? undefined : readable.write(value, { thing, list }, false));
+      return thing === undefined ? undefined : readable.write(value, { thing, list }, false);
+    };
+    // On a busy node each query waits for a turn, so many are sent at once.
+    const texts: (string | undefined)[] = [];
+    for (let from = 0; from < questions.length; from += QUESTIONS_AT_ONCE) {
+      texts.push(...(await Promise.all(questions.slice(from, from + QUESTIONS_AT_ONCE).map(answer))));
     }
     return texts;
   };
