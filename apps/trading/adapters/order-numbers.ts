@@ -33,6 +33,14 @@ export function givenIdOf({ clientOrderId: number, clientOrderName: name }: Stor
   return name && standsForText(number) && hashOf(name) === number ? name : number;
 }
 
+/** Like `givenIdOf`, for a reader of all events: it seldom meets an id again soon, so the cache would cost more than it saves. */
+export function uncachedGivenIdOf({
+  clientOrderId: number,
+  clientOrderName: name,
+}: StoredId): string | undefined {
+  return name && computeHash(name) === Number(number) ? name : number;
+}
+
 /** Returns the number by which a request finds an order. */
 export const orderNumberOf = (id: string): string => storedIdOf(id).clientOrderId;
 
@@ -58,9 +66,13 @@ const hashes = new RecentValues<string>(2_048);
 function hashOf(text: string): string {
   let number = hashes.get(text);
   if (number === undefined) {
-    const digest = hash("sha256", text);
-    number = String(TEXTS_FROM + Number.parseInt(digest[13]! + digest.slice(0, 12), 16));
+    number = String(computeHash(text));
     hashes.set(text, number);
   }
   return number;
+}
+
+function computeHash(text: string): number {
+  const digest = hash("sha256", text);
+  return TEXTS_FROM + Number.parseInt(digest[13]! + digest.slice(0, 12), 16);
 }

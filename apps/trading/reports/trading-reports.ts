@@ -1,5 +1,5 @@
 import type { OwnColumn, Reports } from "@lockstep/host/ports/reports";
-import { givenIdOf } from "../adapters/order-numbers.ts";
+import { uncachedGivenIdOf } from "../adapters/order-numbers.ts";
 import { marketUnit } from "../markets/market-unit.ts";
 import { fills, trades } from "./fill-reports.ts";
 import { orderIndexes, orders } from "./order-report.ts";
@@ -45,7 +45,7 @@ const clientOrderId: OwnColumn = {
   name: "client_order_id",
   type: "text",
   doc: "client's id of the order, as the client has given it",
-  read: givenIdOf,
+  read: uncachedGivenIdOf,
 };
 
 export const tradingReports: Reports = {

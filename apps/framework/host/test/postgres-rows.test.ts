@@ -56,9 +56,10 @@ test.each([
       askedCount++;
       return questions.map(([, , value]) => grid.write(value));
     });
-    for (const value of [0, 1, 2, 3, 999, 4_294_967_294]) {
-      const [line] = (await rows.of([notedEvent(1, { assetId: 1, amount: value })])).values();
-      expect(line.split("\t").at(-1)).toBe(`${BigInt(grid.write(value).replace(".", ""))}e-${places}\n`);
+    for (const value of [0, 1, 2, 3, 999, 1_000_000_007, 4_294_967_294]) {
+      const [[, line]] = await rows.of([notedEvent(1, { assetId: 1, amount: value })]);
+      const [digits, exponent = "0"] = line.toString().trim().split("\t").at(-1)!.split("e-");
+      expect([digits, exponent]).toEqual([`${BigInt(grid.write(value).replace(".", ""))}`, `${places}`]);
     }
     expect(askedCount).toBe(1);
   },

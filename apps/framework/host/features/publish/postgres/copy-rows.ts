@@ -1,133 +1,136 @@
-import { dateOf } from "@lockstep/gateway/http/csv";
 import type { ReportRow } from "../../../ports/reports.ts";
 import type { TakenEvent } from "../event-publisher.ts";
-import type { Column, ColumnConversion, EventTable, EventTables } from "./event-tables.ts";
+import { CopyBuffer } from "./copy-buffer.ts";
+import type { Column, EventTable, EventTables } from "./event-tables.ts";
 import type { InstrumentTexts, TextQuestion } from "./instrument-texts.ts";
 
-/** @param rows the event, and the entry of each list down to the table's own */
-type CellWriter = (rows: readonly ReportRow[]) => string;
-/** Writes the numbers of one column for one market or asset. */
-type NumberWriter = (value: number) => string;
+/** Writes an event's row, and those of its lists. */
+type EventWriter = (event: TakenEvent, json: ReportRow) => void;
 
-const NULL = "\\N";
+/** How a column shows the numbers of one market or asset: as one text, as decimals, or not at all if the instrument is unknown. */
+type Format = string | Scale | null;
+
+interface Scale {
+  readonly places: number;
+  /** Units of the last place that 1 stands for; NaN unless that is whole. */
+  readonly step: number;
+  /** The same for `PROBE`. */
+  readonly probed: bigint;
+}
+
 /** Decimals are proportional to their numbers, so the decimal of this one gives all others, also where it is rounded. */
 const PROBE = 10 ** 15;
-/** PostgreSQL's texts cannot hold the character 0. */
-const ESCAPES: Readonly<Record<string, string>> = {
-  "\\": "\\\\",
-  "\t": "\\t",
-  "\n": "\\n",
-  "\r": "\\r",
-  "\0": "\uFFFD",
-};
-const SPECIAL = /[\\\t\n\r\0]/;
 
-/** Writes events as rows in the text format of PostgreSQL's `COPY`. */
+/** Turns events into the rows of their tables. */
 export class CopyRows {
-  private readonly cellWriters = new Map<EventTable, readonly CellWriter[]>();
+  private readonly writers = new Map<EventTable, EventWriter>();
+  private readonly buffers = new Map<EventTable, CopyBuffer>();
   /** By the index of the conversion, then by the id of the instrument. */
-  private readonly numberWriters: readonly Map<number, NumberWriter>[];
+  private readonly formats: readonly Map<number, Format>[];
   private readonly questions = new Map<string, TextQuestion>();
-  private readonly timeText = timeWriter();
 
   constructor(
     private readonly tables: EventTables,
     private readonly textsOf: InstrumentTexts,
   ) {
-    this.numberWriters = tables.conversions.map(() => new Map());
+    this.formats = tables.conversions.map(() => new Map());
   }
 
-  /** @returns the lines of each table that gets any */
-  async of(events: readonly TakenEvent[]): Promise<Map<EventTable, string>> {
-    for (;;) {
-      this.questions.clear();
-      const lines = new Map<EventTable, string[]>();
-      for (const { entry, view, offset, position, step, timeUs } of events) {
-        const table = this.tables.ofEvents[entry.channel.schemaId][entry.templateId]!;
-        this.add(lines, table, `${position}\t${step}\t${this.timeText(timeUs)}`, [
-          entry.toJson(view, offset),
-        ]);
-      }
-      if (this.questions.size === 0) {
-        return new Map(lines.entries().map(([table, own]) => [table, `${own.join("\n")}\n`]));
-      }
-      await this.learnInstruments();
+  /** @returns the rows of each table that gets any, valid until the next call */
+  async of(events: readonly TakenEvent[]): Promise<[EventTable, Buffer][]> {
+    for (this.write(events); this.questions.size > 0; this.write(events)) await this.learnInstruments();
+    const all = Array.from(this.buffers, ([table, { bytes }]): [EventTable, Buffer] => [table, bytes]);
+    return all.filter(([, bytes]) => bytes.length > 0);
+  }
+
+  private write(events: readonly TakenEvent[]): void {
+    this.questions.clear();
+    for (const buffer of this.buffers.values()) buffer.clear();
+    for (const event of events) {
+      const { entry, view, offset } = event;
+      const table = this.tables.ofEvents[entry.channel.schemaId][entry.templateId]!;
+      (this.writers.get(table) ?? this.compile(table))(event, entry.toJson(view, offset));
     }
   }
 
-  private add(lines: Map<EventTable, string[]>, table: EventTable, keys: string, rows: ReportRow[]): void {
-    const writers = this.cellWriters.getOrInsertComputed(table, () =>
-      table.columns.map((column) => this.cellWriterOf(column, rows.length - 1)),
-    );
-    let line = keys;
-    for (const write of writers) line += `\t${write(rows)}`;
-    lines.getOrInsertComputed(table, () => []).push(line);
-    for (const [field, list] of table.lists) {
-      for (const [index, entry] of ((rows.at(-1)![field] ?? []) as ReportRow[]).entries()) {
-        this.add(lines, list, `${keys}\t${index}`, [...rows, entry]);
-      }
-    }
-  }
-
-  private cellWriterOf(column: Column, depth: number): CellWriter {
-    const write = this.valueWriterOf(column);
-    return (rows) => {
-      const value = column.read(rows[depth]);
-      return value === undefined ? NULL : write(value as never, rows);
+  /**
+   * As in `messageJson`, a statement for each field lets V8 know the shape of the event:
+   *
+   *     value = row0["priceTicks"];
+   *     if (value === undefined) c0.none(); else convert(c0, 7, Number(row0["marketId"] ?? 0), value, true);
+   */
+  private compile(eventTable: EventTable): EventWriter {
+    const constants: unknown[] = [];
+    const constant = (value: unknown): string => `c${constants.push(value) - 1}`;
+    const member = (depth: number, field: string): string => `row${depth}[${JSON.stringify(field)}]`;
+    const rowsOf = (table: EventTable, depth: number): string => {
+      const buffer = constant(this.buffers.getOrInsert(table, new CopyBuffer()));
+      const writing = ({ type, conversion }: Column): string => {
+        if (conversion !== undefined) {
+          const { index, instrument } = conversion;
+          const id =
+            instrument === undefined ? 0 : `Number(${member(instrument.depth, instrument.field)} ?? 0)`;
+          return `convert(${buffer}, ${index}, ${id}, Number(value), ${type === "numeric"})`;
+        }
+        if (type === "timestamp with time zone") return `${buffer}.time(value)`;
+        if (type === "jsonb") return `${buffer}.text(JSON.stringify(value))`;
+        return `Number.isSafeInteger(value) ? ${buffer}.decimal(value, 0) : ${buffer}.text(String(value))`;
+      };
+      const cells = table.columns.map((column) => {
+        const value =
+          "field" in column ? member(depth, column.field) : `${constant(column)}.read(row${depth})`;
+        return `value = ${value}; if (value === undefined) ${buffer}.none(); else ${writing(column)};`;
+      });
+      const lists = Array.from(
+        table.lists,
+        ([field, list]) =>
+          `for (const [index${depth}, row${depth + 1}] of (${member(depth, field)} ?? []).entries()) { ${rowsOf(list, depth + 1)} }`,
+      );
+      return [
+        `${buffer}.decimal(event.position, 0); ${buffer}.decimal(event.step, 0); ${buffer}.time(event.timeUs);`,
+        ...Array.from({ length: depth }, (_, level) => `${buffer}.decimal(index${level}, 0);`),
+        ...cells,
+        `${buffer}.endRow();`,
+        ...lists,
+      ].join("\n");
     };
+    const body = `return (event, row0) => { let value; ${rowsOf(eventTable, 0)} };`;
+    // oxlint-disable-next-line typescript/no-implied-eval -- The text has only numbers and quoted names of the contract.
+    const make = new Function("convert", ...constants.map((_, at) => `c${at}`), body);
+    return this.writers.getOrInsert(eventTable, make(this.convert, ...constants) as EventWriter);
   }
 
-  private valueWriterOf({ type, conversion }: Column): (value: never, rows: readonly ReportRow[]) => string {
-    if (conversion !== undefined) return this.convertedWriterOf(conversion, type === "numeric");
-    if (type === "timestamp with time zone") return timeWriter();
-    if (type === "jsonb") return (value) => escaped(JSON.stringify(value));
-    return type === "text" ? (value) => escaped(String(value)) : String;
-  }
-
-  private convertedWriterOf(
-    { index, instrument }: ColumnConversion,
+  private readonly convert = (
+    buffer: CopyBuffer,
+    index: number,
+    id: number,
+    value: number,
     isDecimal: boolean,
-  ): (value: number | string, rows: readonly ReportRow[]) => string {
-    const writers = this.numberWriters[index];
-    return (value, rows) => {
-      const id = instrument === undefined ? 0 : Number(rows[instrument.depth][instrument.field] ?? 0);
-      const write = writers.get(id);
-      if (write !== undefined) return write(Number(value));
-      this.questions.set(`${index} ${id}`, [index, id, isDecimal ? PROBE : id]);
-      return NULL;
-    };
-  }
+  ): void => {
+    const format = this.formats[index].get(id);
+    if (format === undefined) this.questions.set(`${index} ${id}`, [index, id, isDecimal ? PROBE : id]);
+    if (format === undefined || format === null) return buffer.none();
+    if (typeof format === "string") return buffer.text(format);
+    const { places, step, probed } = format;
+    if (Number.isSafeInteger(value * step)) return buffer.decimal(value * step, places);
+    buffer.text(`${(BigInt(value) * probed) / BigInt(PROBE)}e-${places}`);
+  };
 
   private async learnInstruments(): Promise<void> {
     const questions = [...this.questions.values()];
     const texts = await this.textsOf(questions);
     for (const [at, [index, id, value]] of questions.entries()) {
-      const text = texts[at] === undefined ? NULL : escaped(texts[at]);
-      this.numberWriters[index].set(id, value === PROBE && text !== NULL ? decimalWriter(text) : () => text);
+      const text = texts[at] ?? null;
+      this.formats[index].set(id, value === PROBE && text !== null ? scaleOf(text) : text);
     }
   }
 }
 
-/** Writes `1050e-2`, which PostgreSQL stores as 10.50. @param probed the decimal of `PROBE` */
-function decimalWriter(probed: string): NumberWriter {
-  const [whole, fraction = ""] = probed.split(".");
-  const [digits, divisor, exponent] = [BigInt(whole + fraction), BigInt(PROBE), `e-${fraction.length}`];
-  const step = digits % divisor === 0n ? Number(digits / divisor) : NaN;
-  // The probed decimal was cut, so its last digit is rounded up: else a whole result would come out one short.
-  const factor = Number.isNaN(step) ? digits + 1n : digits;
-  return (value) =>
-    `${Number.isSafeInteger(value * step) ? value * step : (BigInt(value) * factor) / divisor}${exponent}`;
-}
-
-/** Many events in a row have the same time. */
-function timeWriter(): NumberWriter {
-  let [lastUs, text] = [-1, ""];
-  return (timeUs) => {
-    if (timeUs !== lastUs) [lastUs, text] = [timeUs, dateOf(timeUs)];
-    return text;
-  };
-}
-
-function escaped(text: string): string {
-  return SPECIAL.test(text) ? text.replaceAll(new RegExp(SPECIAL, "g"), (mark) => ESCAPES[mark]) : text;
+/** @param text the decimal of `PROBE` */
+function scaleOf(text: string): Scale {
+  const [whole, fraction = ""] = text.split(".");
+  const [probed, places] = [BigInt(whole + fraction), fraction.length];
+  if (probed % BigInt(PROBE) === 0n) return { places, step: Number(probed / BigInt(PROBE)), probed };
+  // The decimal was cut, so its last digit is rounded up: else a whole result would come out one short.
+  return { places, step: NaN, probed: probed + 1n };
 }

@@ -18,10 +18,11 @@ export interface EventTable {
   readonly lists: ReadonlyMap<string, EventTable>;
 }
 
-export interface Column extends OwnColumn {
-  /** Set if the number that `read` returns is shown as a symbol or a decimal. */
+/** It has the value of a field, or reads its own. */
+export type Column = (OwnColumn | (Omit<OwnColumn, "read"> & { readonly field: string })) & {
+  /** Set if a number is shown as a symbol or a decimal. */
   readonly conversion?: ColumnConversion;
-}
+};
 
 export interface ColumnConversion {
   /** Position in `EventTables.conversions`, by which the threads of a node name it. */
@@ -132,7 +133,7 @@ export class EventTables {
       );
     }
     const { doc, unit } = definition;
-    const plain: Column = { name: snake(field), type: typeOf(definition), doc, read: (row) => row[field] };
+    const plain: Column = { name: snake(field), type: typeOf(definition), doc, field };
     if (plain.type !== "bigint") return [plain];
     if (unit === MOMENT) return [{ ...plain, name: snake(field.replace(/Us$/, "")), type: TIME }];
     const [readable] = readableFieldsOf({ [field]: definition }, this.units);

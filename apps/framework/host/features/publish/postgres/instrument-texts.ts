@@ -27,7 +27,9 @@ export function instrumentTextsOf({ conversions }: EventTables, cluster: Gateway
       const { readable } = conversions[index];
       const { unit } = readable;
       if (unit === undefined) return readable.write(value, NO_SCOPE, false);
-      const thing = await found.getOrInsertComputed(`${unit.name} ${id}`, () => find(unit, id).catch(unlessUnknown));
+      const thing = await found.getOrInsertComputed(`${unit.name} ${id}`, () =>
+        find(unit, id).catch(unlessUnknown),
+      );
       const list = { idOf: () => id, withId: () => thing, named: () => thing };
       return thing === undefined ? undefined : readable.write(value, { thing, list }, false);
     };

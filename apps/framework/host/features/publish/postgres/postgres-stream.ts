@@ -57,7 +57,7 @@ export class PostgresStream implements EventStream {
   }
 
   async append(events: readonly TakenEvent[], afterSequence: number): Promise<void> {
-    const lines = await this.rows.of(events);
+    const rows = await this.rows.of(events);
     const { position, step, timeUs } = events.at(-1)!;
     const isWritten = await this.withClient(async (client) => {
       // At a stricter isolation level, the loser of a race would get an error, not an empty result.
@@ -67,9 +67,9 @@ export class PostgresStream implements EventStream {
         WHERE event_count = $5 AND log_id = ${escapeLiteral(this.options.logId)}`,
         [events.length, position, step, timeUs, afterSequence],
       );
-      for (const [{ name, keys, columns }, text] of rowCount === 1 ? lines : []) {
+      for (const [{ name, keys, columns }, bytes] of rowCount === 1 ? rows : []) {
         const names = [...keys, ...columns].map((column) => quoted(column.name)).join(", ");
-        await finished(client.query(copyFrom(`COPY ${quoted(name)} (${names}) FROM STDIN`)).end(text));
+        await finished(client.query(copyFrom(`COPY ${quoted(name)} (${names}) FROM STDIN`)).end(bytes));
       }
       await client.query(rowCount === 1 ? "COMMIT" : "ROLLBACK");
       return rowCount === 1;
