@@ -101,10 +101,12 @@ async function expectAgreement(database: PostgresServer, day: VenueDay, data: st
     SELECT to_json(percentile_disc(0.5) WITHIN GROUP (ORDER BY time)) AS time FROM fills`)) as {
     time: string;
   };
-  for (const { name } of views)
+  for (const { name } of views) {
     await expectSameRows(database, name, data, ["--from", time], `time >= '${time}'`);
-  for (const { name } of views)
+  }
+  for (const { name } of views) {
     await expectSameRows(database, name, data, ["--to", time], `time < '${time}'`);
+  }
 }
 
 async function expectSums(

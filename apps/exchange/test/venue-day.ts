@@ -88,30 +88,25 @@ export class VenueDay {
   ): Promise<{ marketId: number; assetId: number }> {
     const { client } = this;
     const { assetId } = await client.command("accounts.create-asset", { code, decimals });
-    for (const accountId of this.accountIds)
+    for (const accountId of this.accountIds) {
       await client.command("accounts.deposit", { accountId, assetId, amount: 1e11 });
+    }
     const { marketId } = await client.command("exchange.create-market", {
-      ...{
-        symbol: `${code}-X`,
-        baseAssetId: assetId,
-        quoteAssetId: this.assetId,
-        feeAccountId: this.accountIds[3],
-      },
-      ...{
-        lotSize,
-        tickSize: 7,
-        referencePriceTicks: 0,
-        priceBandPpm: 0,
-        makerFeePpm: 1_100,
-        takerFeePpm: 2_700,
-      },
-      ...{
-        minimumQuantityLots: 1,
-        maximumQuantityLots: 1_000,
-        minimumNotional: 0,
-        maximumNotional: 1e9,
-        openOrdersMax: 500,
-      },
+      symbol: `${code}-X`,
+      baseAssetId: assetId,
+      quoteAssetId: this.assetId,
+      feeAccountId: this.accountIds[3],
+      lotSize,
+      tickSize: 7,
+      referencePriceTicks: 0,
+      priceBandPpm: 0,
+      makerFeePpm: 1100,
+      takerFeePpm: 2700,
+      minimumQuantityLots: 1,
+      maximumQuantityLots: 1e3,
+      minimumNotional: 0,
+      maximumNotional: 1e9,
+      openOrdersMax: 500,
     });
     this.marketIds.push(marketId);
     return { marketId, assetId };
@@ -169,8 +164,9 @@ export class VenueDay {
     const { random, assetId } = this;
     const money = { accountId: random.pick(this.accountIds), assetId, amount: random.between(1, 9_999) };
     const dice = random.below(4);
-    if (dice === 0)
+    if (dice === 0) {
       return this.send("accounts.transfer", { ...money, toAccountId: random.pick(this.accountIds) });
+    }
     if (dice === 1) return this.send("accounts.withdraw", money);
     if (dice === 2) return this.send("accounts.request-withdrawal", { ...money, destination: GUEST_NAME });
     const deposit = { ...money, reference: `${GUEST_NAME} ${++this.count}` };

@@ -14,19 +14,8 @@ interface NamedShow {
 const receipts: Report = {
   name: "receipts",
   doc: "Each receipt of the ticket office. A refund has negative amounts.",
-  columns: [
-    ...["time", "payee_account_id", "receipt_number", "account_id", "order_id", "show_id", "show", "way"],
-    ...[
-      "clerk_principal_id",
-      "is_fee",
-      "is_deposit",
-      "asset",
-      "amount",
-      "tax_ppm",
-      "tax_amount",
-      "kept_amount",
-    ],
-  ],
+  columns: `time payee_account_id receipt_number account_id order_id show_id show way
+    clerk_principal_id is_fee is_deposit asset amount tax_ppm tax_amount kept_amount`.split(/\s+/),
   sql: `
     SELECT event_time, payee_account_id, receipt_number, account_id, order_id, show_id, show, way,
       clerk_principal_id, is_fee, coalesce(is_deposit, false), asset, sign * amount, tax_ppm, sign * tax_amount, kept_amount
@@ -61,20 +50,8 @@ const receipts: Report = {
 const tickets: Report = {
   name: "tickets",
   doc: "Each ticket with its present holder and place, refunded ones included. The price includes the booking fee.",
-  columns: [
-    ...[
-      "time",
-      "ticket_id",
-      "account_id",
-      "show_id",
-      "show",
-      "section_number",
-      "row_name",
-      "label",
-      "category",
-    ],
-    ...["product_name", "asset", "price", "status", "refunded_at"],
-  ],
+  columns: `time ticket_id account_id show_id show section_number row_name
+    label category product_name asset price status refunded_at`.split(/\s+/),
   // As `SoldTickets`. Only receipts tell the asset of a show.
   sql: `
     SELECT i.event_time, t.ticket_id, coalesce(h.account_id, i.account_id), coalesce(p.show_id, i.show_id), coalesce(p.show, i.show),
@@ -105,8 +82,9 @@ const tickets: Report = {
     const showOf = showFinderOf(source);
     // Shows that have left memory are in no list.
     const assetIds = new Map<number, number | undefined>();
-    for await (const { showId } of source.list<{ showId: number }>("ticketing.shows"))
+    for await (const { showId } of source.list<{ showId: number }>("ticketing.shows")) {
       assetIds.set(showId, undefined);
+    }
     for await (const { showId, assetId } of receiptsOf(source, { fromUs })) assetIds.set(showId, assetId);
     assetIds.delete(0);
     for (const [showId, paidAssetId] of assetIds) {

@@ -38,20 +38,8 @@ const lastValues = CHANGED.map(
 export const orders: Report = {
   name: "orders",
   doc: "Each accepted order in its present state. Its sums include fills that were busted.",
-  columns: [
-    ...[
-      "time",
-      "market_id",
-      "market",
-      "account_id",
-      "order_id",
-      "client_order_id",
-      "side",
-      "type",
-      "time_in_force",
-    ],
-    ...[...CHANGED, "executed", "quote_asset", "quote_amount", "fee"],
-  ],
+  columns: `time market_id market account_id order_id client_order_id side type time_in_force
+    status reason price quantity executed quote_asset quote_amount fee`.split(/\s+/),
   sql: `
     SELECT a.event_time, market_id, a.market, a.account_id, a.order_id, a.client_order_id, a.side, a.type, a.time_in_force,
       CASE WHEN c.status = 'open' AND f.executed > 0 THEN 'partlyFilled' ELSE coalesce(c.status, a.status, 'open') END,

@@ -52,7 +52,7 @@ export const tradingReports: Reports = {
   views: [orders, fills, trades],
   moreRows: { statement_lines: STATEMENT_LINES },
   indexes: orderIndexes,
-  units: [{ name: marketUnit.name, formOf: marketUnit.formOf, find: findMarket }],
+  units: [{ ...marketUnit, find: findMarket }],
   columnsOf: (event, field) =>
     event.startsWith("exchange.") && field === "clientOrderId" ? [clientOrderId] : undefined,
 };

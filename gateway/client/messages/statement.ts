@@ -14,3 +14,10 @@ export interface StatementPage extends JsonOf<Contract, "StatementPage"> {}
 export interface StatementLine extends JsonOf<Contract, "StatementLine"> {}
 
 export interface ClosingBalances extends JsonOf<Contract, "ClosingBalances"> {}
+
+export interface StatementAccounts extends JsonOf<Contract, "StatementAccounts"> {}
+export interface StatementAccountList extends JsonOf<Contract, "StatementAccountList"> {}
+export interface StatementAssets extends JsonOf<Contract, "StatementAssets"> {}
+export interface StatementAssetList extends JsonOf<Contract, "StatementAssetList"> {}
+export interface RetiredAsset extends JsonOf<Contract, "RetiredAsset"> {}
+export interface RetiredAssetDetails extends JsonOf<Contract, "RetiredAssetDetails"> {}

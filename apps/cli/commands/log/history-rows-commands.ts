@@ -64,8 +64,9 @@ export function addHistoryRowsCommands(program: Command, history: Command, clust
     .option("--json-lines", "print a line of JSON for each row; those of a query have times in microseconds")
     .action(async (name: string, json: string | undefined, options: ExportOptions) => {
       const { from, to, list } = options;
-      if (from !== undefined && to !== undefined && from >= to)
+      if (from !== undefined && to !== undefined && from >= to) {
         throw new Error("--to is not later than --from");
+      }
       const report = (json ?? list) === undefined ? await reportNamed(application, name) : undefined;
       await (report
         ? exportReport(cluster, report, options)

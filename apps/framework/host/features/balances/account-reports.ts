@@ -96,7 +96,7 @@ const hasReference: OwnColumn = {
 
 export const accountReports: Reports = {
   views: [statementLines],
-  units: [{ name: assetUnit.name, formOf: assetUnit.formOf, find: findAsset }],
+  units: [{ ...assetUnit, find: findAsset }],
   columnsOf: (event, field) =>
     event === "accounts.BalanceChanged" && field === "reference" ? [hasReference] : undefined,
 };

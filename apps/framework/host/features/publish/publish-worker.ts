@@ -90,8 +90,9 @@ intake.begin();
 /** Loads only the driver that is needed. */
 async function openStream(): Promise<EventStream> {
   const options = { ...data, notice: (text: string) => notice(`publishing: ${text}`) };
-  if (!isPostgresUrl(data.address))
+  if (!isPostgresUrl(data.address)) {
     return (await import("./nats-stream.ts")).natsStreamOf(application, options);
+  }
   const { PostgresStream } = await import("./postgres/postgres-stream.ts");
   const { EventTables } = await import("./postgres/event-tables.ts");
   return new PostgresStream({

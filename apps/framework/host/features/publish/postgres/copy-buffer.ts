@@ -92,8 +92,9 @@ export class CopyBuffer {
   }
 
   private reserve(size: number): Buffer {
-    if (this.length + size > this.memory.length)
+    if (this.length + size > this.memory.length) {
       this.memory = Buffer.concat([this.bytes], 2 * (this.length + size));
+    }
     return this.memory;
   }
 }

@@ -91,8 +91,9 @@ async function relationsOf(client: Client, schema: string): Promise<Map<string, 
 
 function changesOf(table: EventTable, present: Relation | undefined, indexed: string | undefined): string[] {
   const name = quoted(table.name);
-  if (present?.mayInsert === false)
+  if (present?.mayInsert === false) {
     throw new Error(`permission denied for table ${table.name}: grant INSERT`);
+  }
   const all = [...table.keys, ...table.columns];
   const other = all.find((column) => (present?.columns[column.name] ?? column.type) !== column.type);
   if (other !== undefined) {
