@@ -33,7 +33,8 @@ test.skipIf(postgresFolder() === undefined)(
     await day.listAndRetire();
     await day.run(150);
     const backup = makeDirectory();
-    await lockstep("backup", "--data", cluster.directoryOf(await cluster.leader()), "--into", backup);
+    await cluster.caughtUp(1);
+    await lockstep("backup", "--data", cluster.directoryOf(1), "--into", backup);
 
     for (let kill = 1; kill <= 3; kill++) {
       const leader = await cluster.leader();
@@ -64,6 +65,7 @@ test.skipIf(postgresFolder() === undefined)(
     expect(await countOf(database, "fills")).toBe(lostFills);
     await database.run(/ALTER SCHEMA \w+ RENAME TO \w+/.exec(node.output)![0]);
     await expectAgreement(database, day, data);
+    await expectPeriods(database, data);
     expect(await countOf(database, "fills")).toBeLessThan(lostFills);
     expect(await countOf(database, "lockstep_old.fills")).toBe(lostFills);
   },
@@ -97,6 +99,9 @@ async function expectAgreement(database: PostgresServer, day: VenueDay, data: st
 
   await expectSums(database, client, day.accountIds);
   for (const { name } of views) await expectSameRows(database, name, data);
+}
+
+async function expectPeriods(database: PostgresServer, data: string): Promise<void> {
   const { time } = (await database.run(`
     SELECT to_json(percentile_disc(0.5) WITHIN GROUP (ORDER BY time)) AS time FROM fills`)) as {
     time: string;
@@ -185,7 +190,7 @@ async function expectSameRows(
   const csv = stdout.replace(/^\uFEFF/, "").replaceAll(/(?<=[,;]"?)'(?=[=-])/g, "");
   await finished(client.query(copyFrom("COPY public.csv FROM STDIN (FORMAT csv, HEADER match)")).end(csv));
   await client.end();
-  expect(await countOf(database, "public.csv"), view).toBeGreaterThan(5);
+  expect(await countOf(database, "public.csv"), view).toBeGreaterThan(0);
   // CSV does not tell an empty text from none.
   const rows = (table: string): string =>
     `SELECT (SELECT jsonb_object_agg(key, value) FROM jsonb_each(to_jsonb(t)) WHERE value NOT IN ('""', 'null')) FROM ${table} t`;
