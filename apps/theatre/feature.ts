@@ -70,6 +70,7 @@ export const theatre: Feature<
       sum: "ticketCount",
     },
   ],
+  reports: async () => (await import("./reports/theatre-reports.ts")).theatreReports,
   screens: "theatre",
   apiGroups: theatreApiGroups,
   commands,

@@ -62,6 +62,7 @@ export const trading: Feature<
     },
     { name: "lockstep_exchange_trades_total", help: "Trades executed.", event: "exchange.trade-executed" },
   ],
+  reports: async () => (await import("./reports/trading-reports.ts")).tradingReports,
   screens: "trading",
   apiGroups: tradingApiGroups,
   commands,
