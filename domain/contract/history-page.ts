@@ -65,6 +65,8 @@ export interface EventPage {
   readonly events: readonly KeptEvent[];
   /** Cursor of the next page; undefined on the last one. */
   readonly cursor: string | undefined;
+  /** First event of the next page, if it was read. */
+  readonly next?: EventCursor;
 }
 
 /**
@@ -97,7 +99,7 @@ export function readPage(
     const isNext = last?.position !== event.position || last.step !== event.step;
     if (isNext && read >= EVENTS_READ_MAX) return { events, cursor: cursorOf(last!) };
     if (event.timeUs < toUs && isWanted(event)) {
-      if (events.length === limit) return { events, cursor: cursorOf(events[limit - 1]) };
+      if (events.length === limit) return { events, cursor: cursorOf(events[limit - 1]), next: event };
       events.push(event);
     }
     last = event;

@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import { type PageQuery, readPage } from "../../contract/history-page.ts";
+import { cursorOf, type PageQuery, readPage } from "../../contract/history-page.ts";
 import type { History, KeptEvent } from "../../contract/projection.ts";
 import { type FollowedOrder, followOrders } from "./followed-orders.ts";
 import type { ChosenEvents } from "../../contract/history/event-blocks.ts";
@@ -40,7 +40,12 @@ export function readClosedOrders(
   const page = readPage(history, candidatesOf(index, filter), accountId, query, context, (event) =>
     closesWanted(event, filter),
   );
-  return page && { orders: closedBy(index, accountId, page.events), cursor: page.cursor };
+  if (page === undefined) return undefined;
+  // Many events may lie between two closings, and the next page need not read them again.
+  const cursor = page.next
+    ? cursorOf({ position: page.next.position, step: page.next.step + 1 })
+    : page.cursor;
+  return { orders: closedBy(index, accountId, page.events), cursor };
 }
 
 /** Finds the last order with one of the ids. It never gives up: `undefined` means that the history has no such order. */
