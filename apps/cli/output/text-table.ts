@@ -22,7 +22,8 @@ export function textTable(head: readonly string[], rows: readonly (readonly Cell
 /** Counts a terminal's columns: two for a wide character, and none for an accent that combines with the one before. */
 function widthOf(text: string): number {
   let width = 0;
-  for (const character of text.replaceAll(/\p{Mn}|\p{Cf}/gu, ""))
+  for (const character of text.replaceAll(/\p{Mn}|\p{Cf}/gu, "")) {
     width += eastAsianWidth(character.codePointAt(0)!);
+  }
   return width;
 }

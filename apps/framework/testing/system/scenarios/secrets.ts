@@ -119,7 +119,7 @@ async function checkRejections(cluster: SystemCluster, principalId: number, key:
   for (const sender of [operator, client]) {
     // No such user exists.
     const sent = sender.command("access.revoke-all-api-keys", { principalId: 2 ** 31 });
-    await sent.catch(() => world.count("commands refused"));
+    await sent.catch(() => world.count("commands refused")); // The list of rejections has the reason.
   }
   const page = await client.query("history.rejections", {}).catch((error: LockstepError) => {
     if (!isTransient(error.code)) throw error;
