@@ -27,6 +27,7 @@ import { pageLoadText } from "./page/page-load-report.ts";
 import { measurePageLoad } from "./page/page-load.ts";
 import { peersText } from "./peers/peers-report.ts";
 import { measurePeers } from "./peers/peers.ts";
+import { measurePublish, publishText } from "./publish.ts";
 import { measureRecovery, recoveryText } from "./recovery.ts";
 import { measureRequests, requestsText } from "./requests/requests.ts";
 import { measureRows, rowsText } from "./rows/rows.ts";
@@ -128,6 +129,12 @@ timed(
   .option("--window <commands>", "maximum commands in flight per connection", integer(1, 4_096), 2_000)
   .option("--markets <n>", "markets, at least one for each connection", integer(1, 200), 100)
   .option("--accounts <n>", "number of accounts, each funded with all assets", integer(1, 10_000), 1_000);
+
+timed(load("publish", measurePublish, publishText), 15, 10)
+  .description("the JSON load of ws, without and with a copy in PostgreSQL")
+  .option("--rounds <n>", "number of alternating rounds", integer(1, 100), 3)
+  .option("--window <commands>", "maximum commands in flight per connection", integer(1, 4_096), 2_000)
+  .option("--outage", "stop the database for the measured time");
 
 withNodes(load("requests", measureRequests, requestsText))
   .description("a node's CPU time for each way to trade, beside the cheapest form of the same request")
