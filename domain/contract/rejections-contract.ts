@@ -8,7 +8,10 @@ export const CLIENT_ID_BYTES_MAX = 256;
 const accountId = optional(u32("account that the command names"));
 const principalId = u32("caller who sent the command");
 const value = optional(i53("number that explains the rejection"));
-const request = utf8(16_384, "the command's ids, choices, prices and amounts, as a JSON object; no texts");
+const request = utf8(
+  16_384,
+  "the command's ids, choices, prices and amounts, as a JSON object in the log's numbers; no texts or flags",
+);
 const part = {
   ...utf8(
     256,

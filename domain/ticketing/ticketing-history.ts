@@ -150,7 +150,7 @@ class TicketingHistory extends ProjectionHandlers {
     report.takings = sumOf(rows, "takings");
     tellGap(report, this.history);
     const days = salesByDay(rows, clock);
-    for (const day of days.slice(0, PAGE_ROWS_MAX)) Object.assign(report.days.add(), day);
+    for (const day of days.slice(0, PAGE_ROWS_MAX)) report.days.add().set(day);
   }
 
   private isShow(showId: number, context: Context): boolean {
@@ -162,7 +162,8 @@ class TicketingHistory extends ProjectionHandlers {
     if (cursor !== undefined) page.cursor = cursor;
     tellGap(page, this.history);
     for (const { feeAmount: _unlisted, ...row } of rows) {
-      Object.assign(page.tickets.add(), row, {
+      page.tickets.add().set({
+        ...row,
         guestName: this.orders.nameOf(row.ticketId) ?? this.tickets.guestOf(row),
         customFields: this.tickets.customFieldsOf(row),
       });

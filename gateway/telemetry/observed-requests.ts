@@ -37,6 +37,11 @@ export const observedRequests: FastifyPluginAsync<{
   app.decorate("observer", observer);
   app.decorateRequest("observation", undefined);
   app.addHook("onRequest", (request, reply, done) => observer.observe(request, reply, done));
+  app.addHook("onClose", async () => {
+    await spans
+      ?.flush()
+      .catch((error: unknown) => app.log.warn({ err: error }, "the last spans were not sent"));
+  });
 });
 
 /** Lines a second at level `info`, for failed requests and for the others each. Some proxies give every request an id. */

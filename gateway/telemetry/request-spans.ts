@@ -1,8 +1,10 @@
+import { setTimeout } from "node:timers/promises";
 import {
   type Attributes,
   context,
   createContextKey,
   propagation,
+  type ProxyTracerProvider,
   type Span,
   SpanKind,
   SpanStatusCode,
@@ -34,6 +36,14 @@ export class RequestSpans {
 
   get active(): Observation | undefined {
     return context.active().getValue(OBSERVATION) as Observation | undefined;
+  }
+
+  /** Sends the spans that an SDK still has in its batch. A node ends its process itself, so the SDK gets no other chance. */
+  async flush(): Promise<void> {
+    const provider: { getTracer: unknown; forceFlush?(): Promise<void> } = (
+      trace.getTracerProvider() as ProxyTracerProvider
+    ).getDelegate();
+    await Promise.race([provider.forceFlush?.(), setTimeout(FLUSH_MS_MAX, undefined, { ref: false })]);
   }
 
   start(request: FastifyRequest, observation: Observation): RequestSpan {
@@ -89,6 +99,8 @@ export class RequestSpans {
   }
 }
 
+/** A collector that is down must not hold up a shutdown. */
+const FLUSH_MS_MAX = 2_000;
 const OBSERVATION = createContextKey("lockstep observation");
 /** Methods that the conventions know. Others are a caller's text. */
 const KNOWN_METHODS = new Set("CONNECT DELETE GET HEAD OPTIONS PATCH POST PUT QUERY TRACE".split(" "));

@@ -16,6 +16,13 @@ const receipts: Report = {
   doc: "Each receipt of the ticket office. A refund has negative amounts.",
   columns: `time payee_account_id receipt_number account_id order_id show_id show way
     clerk_principal_id is_fee is_deposit asset amount tax_ppm tax_amount kept_amount`.split(/\s+/),
+  columnDocs: {
+    account_id: "the customer's account",
+    way: "payment method",
+    is_fee: "true for a booking fee; a show's takings are the sum of the other receipts",
+    amount: "with tax; negative for a refund",
+    tax_ppm: "tax rate in millionths",
+  },
   sql: `
     SELECT event_time, payee_account_id, receipt_number, account_id, order_id, show_id, show, way,
       clerk_principal_id, is_fee, coalesce(is_deposit, false), asset, sign * amount, tax_ppm, sign * tax_amount, kept_amount
@@ -52,6 +59,12 @@ const tickets: Report = {
   doc: "Each ticket with its present holder and place, refunded ones included. The price includes the booking fee.",
   columns: `time ticket_id account_id show_id show section_number row_name
     label category product_name asset price status refunded_at`.split(/\s+/),
+  columnDocs: {
+    time: "when it was bought",
+    account_id: "its present holder",
+    label: "name of the seat; empty in a general-admission area",
+    price: "with the booking fee",
+  },
   // As `SoldTickets`. Only receipts tell the asset of a show.
   sql: `
     SELECT i.event_time, t.ticket_id, coalesce(h.account_id, i.account_id), coalesce(p.show_id, i.show_id), coalesce(p.show, i.show),

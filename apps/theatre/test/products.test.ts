@@ -212,6 +212,15 @@ test("an extra beside seats is neither the show's lowest price nor a free place,
     when(operator, "CheckIn", { ticketId: 1 }).expectRejection("WrongEntrance");
   }));
 
+test("the lists of tickets have a product's name beside its guest's", () =>
+  atConference((conference, { given, answer }) => {
+    conference.hold(ann, day(SUNDAY));
+    given(ann, "BuyHold", { holdId: 1 });
+    const tickets = [{ productName: "Day ticket, Sunday" }];
+    expect(answer(operator, "SoldTickets", { showId })).toMatchObject({ tickets });
+    expect(answer(ann, "AccountTickets", { accountId: 2 })).toMatchObject({ tickets });
+  }));
+
 describe("setting up", () => {
   const choice = { ...nameQuestion, kind: QuestionKind.Choice, label: "Diet", choices: "Vegan\n\nVegan " };
 

@@ -16,12 +16,23 @@ const OF_TRADE = [
   "busted_at",
 ];
 const OF_SIDE = ["account_id", "order_id", "client_order_id", "liquidity", "fee", "rebate"];
+const TRADE_DOCS = {
+  trade_id: "unique within its market",
+  quote_amount: "price times quantity, before fees",
+  busted_at: "NULL unless the trade was busted; leave such rows out of sums",
+};
 const SIDES = { buy: "buyer", sell: "seller" };
 
 export const fills: Report = {
   name: "fills",
   doc: "Each side of each trade, with its fee in the quote asset. The money of a busted trade was returned.",
   columns: [...OF_TRADE, "side", ...OF_SIDE],
+  columnDocs: {
+    ...TRADE_DOCS,
+    liquidity: "maker if the order rested in the book, otherwise taker",
+    fee: "paid by the account, in the quote asset",
+    rebate: "paid to the account, in the quote asset",
+  },
   sql: `
     SELECT f.event_time, market_id, f.market, trade_id, f.price, f.quantity, quote_asset, f.quote_amount, b.event_time,
       side, account_id, order_id, client_order_id, liquidity, fee_amount, coalesce(rebate_amount, 0 * fee_amount)
@@ -68,6 +79,7 @@ export const trades: Report = {
   name: "trades",
   doc: "Each trade, with the fills of its buyer and its seller in one row.",
   columns: [...OF_TRADE, ...sideColumns.map(({ name }) => name)],
+  columnDocs: TRADE_DOCS,
   // Unlike a join, a grouping lets a condition on the time reach both sides.
   sql: `
     SELECT ${OF_TRADE.join(", ")},

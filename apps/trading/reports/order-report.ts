@@ -40,6 +40,14 @@ export const orders: Report = {
   doc: "Each accepted order in its present state. Its sums include fills that were busted.",
   columns: `time market_id market account_id order_id client_order_id side type time_in_force
     status reason price quantity executed quote_asset quote_amount fee`.split(/\s+/),
+  columnDocs: {
+    time: "when it was accepted",
+    status: "a bust does not change it",
+    reason: "why it was cancelled",
+    executed: "quantity that has traded, with busted fills; see the view fills",
+    quote_amount: "sum of its fills in the quote asset, with busted ones",
+    fee: "sum of its fees in the quote asset, with those of busted fills, and without rebates",
+  },
   sql: `
     SELECT a.event_time, market_id, a.market, a.account_id, a.order_id, a.client_order_id, a.side, a.type, a.time_in_force,
       CASE WHEN c.status = 'open' AND f.executed > 0 THEN 'partlyFilled' ELSE coalesce(c.status, a.status, 'open') END,

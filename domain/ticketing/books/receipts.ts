@@ -140,7 +140,7 @@ export class ReceiptQueries {
     if (page.cursor !== undefined) reply.cursor = page.cursor;
     tellGap(reply, this.history);
     for (const row of page.rows) {
-      Object.assign(reply.lines.add(), {
+      reply.lines.add().set({
         ...row,
         ...this.book.recipients.get([query.accountId, row.invoiceNumber]),
       });
@@ -166,7 +166,7 @@ export class ReceiptQueries {
     if (sums.length > PAGE_ROWS_MAX) return context.reject(RejectionCode.TooManyRows, PAGE_ROWS_MAX);
     const reply = new encoders.ReceiptSumList().reply(context);
     tellGap(reply, this.history);
-    for (const sum of sums) Object.assign(reply.sums.add(), sum);
+    for (const sum of sums) reply.sums.add().set(sum);
   }
 
   onClerkCash(query: Decoder<"ClerkCash">, context: Context): void {
@@ -175,7 +175,7 @@ export class ReceiptQueries {
     if (sums.length > PAGE_ROWS_MAX) return context.reject(RejectionCode.TooManyRows, PAGE_ROWS_MAX);
     const reply = new encoders.ClerkCashList().reply(context);
     tellGap(reply, this.history);
-    for (const sum of sums) Object.assign(reply.clerks.add(), sum);
+    for (const sum of sums) reply.clerks.add().set(sum);
   }
 
   private answerReceipts(page: RowPage<Receipt> | undefined, context: Context): void {
@@ -183,7 +183,7 @@ export class ReceiptQueries {
     const reply = new encoders.ReceiptPage().reply(context);
     if (page.cursor !== undefined) reply.cursor = page.cursor;
     tellGap(reply, this.history);
-    for (const row of page.rows) Object.assign(reply.receipts.add(), row);
+    for (const row of page.rows) reply.receipts.add().set(row);
   }
 }
 

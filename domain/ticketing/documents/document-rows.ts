@@ -81,7 +81,7 @@ export class DocumentRows {
     if (cursor !== undefined) reply.cursor = cursor;
     tellGap(reply, this.history);
     for (const { accountId, paymentId, noteNumber } of rows) {
-      Object.assign(reply.documents.add(), { accountId, paymentId, noteNumber });
+      reply.documents.add().set({ accountId, paymentId, noteNumber });
     }
   }
 }

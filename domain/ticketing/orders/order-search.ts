@@ -57,7 +57,7 @@ export class OrderSearch {
     if (page.cursor !== undefined) reply.cursor = page.cursor;
     tellGap(reply, this.history);
     for (const orderId of found) {
-      Object.assign(reply.orders.add(), this.summaryOf(orders.get([orderId])!, this.ticketsOf(orderId)));
+      reply.orders.add().set(this.summaryOf(orders.get([orderId])!, this.ticketsOf(orderId)));
     }
   }
 

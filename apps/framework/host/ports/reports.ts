@@ -27,6 +27,8 @@ export interface Report {
   readonly doc: string;
   /** Add new ones at the end: PostgreSQL changes a view that users' own views depend on in no other way. */
   readonly columns: readonly string[];
+  /** Comments of the columns whose names do not say enough. */
+  readonly columnDocs: Readonly<Record<string, string>>;
   /** `SELECT` of these columns, in their order, from the tables of the events. */
   readonly sql: string;
   /** Reads the rows of a period from a cluster's history. Decimals and times are texts. */

@@ -48,6 +48,10 @@ const statementLines: Report = {
   name: "statement_lines",
   doc: "Every change of an account's money. The changes of an account in an asset add up to its balance, free and held.",
   columns: ["time", "account_id", "asset_id", "asset", "reason", "change", "fee", "extension"],
+  columnDocs: {
+    change: "negative if money has left the account; it includes the fee",
+    extension: "name of the extension that has moved the money",
+  },
   // As `StatementBook.moved`.
   sql: `
     SELECT event_time, account_id, asset_id, asset,

@@ -208,7 +208,7 @@ export class EventPublisher implements EventTaker {
         if (batch.length === 0) return;
         if (stream.otherLogAdvice !== undefined && this.last !== undefined && !isAfter(batch[0], this.last)) {
           throw new Error(
-            `it has the events of an earlier cluster with the same id. ${stream.otherLogAdvice}`,
+            `the database has the events of an earlier cluster with the same id. ${stream.otherLogAdvice}`,
           );
         }
         await stream.append(batch, this.sequence!);

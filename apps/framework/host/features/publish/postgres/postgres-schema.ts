@@ -6,6 +6,8 @@ import type { EventTable, EventTables } from "./event-tables.ts";
 /** Its one row says whose events the schema has, how many, and which is the last. */
 export const CURSOR_TABLE = "_cursor";
 
+/** Only the owner of a table can add a column. */
+const OWNER_ADVICE = "connect as the user who has created it, or use REASSIGN OWNED";
 const INVALID_TABLE_DEFINITION = "42P16";
 
 interface Relation {
@@ -47,6 +49,9 @@ export async function prepareSchema(client: Client, options: SchemaOptions): Pro
       CREATE TABLE ${CURSOR_TABLE} (log_id text NOT NULL, event_count bigint NOT NULL, event_position bigint, event_step bigint, time_us bigint);
       INSERT INTO ${CURSOR_TABLE} VALUES (${escapeLiteral(logId)}, 0)`);
   }
+  if (relations.get(CURSOR_TABLE)?.mayInsert === false) {
+    throw new Error(`permission denied for table ${CURSOR_TABLE}: ${OWNER_ADVICE}`);
+  }
   const { rows } = await client.query<{ log_id: string }>(`SELECT log_id FROM ${CURSOR_TABLE}`);
   if (rows[0]?.log_id !== logId) {
     throw new Error(
@@ -74,7 +79,7 @@ async function createSchema(client: Client, schema: string): Promise<void> {
   if (encoding !== "UTF8" && encoding !== "SQL_ASCII") {
     throw new Error(`the database's encoding ${encoding} cannot hold all texts: create it with UTF8`);
   }
-  if (mayUse === false) throw new Error(`permission denied for schema ${schema}: make this user its owner`);
+  if (mayUse === false) throw new Error(`permission denied for schema ${schema}: ${OWNER_ADVICE}`);
   // `IF NOT EXISTS` would need the right to create schemas, also for one that is there.
   if (mayUse === null) await client.query(`CREATE SCHEMA ${quoted(schema)}`);
 }
@@ -92,7 +97,7 @@ async function relationsOf(client: Client, schema: string): Promise<Map<string, 
 function changesOf(table: EventTable, present: Relation | undefined, indexed: string | undefined): string[] {
   const name = quoted(table.name);
   if (present?.mayInsert === false) {
-    throw new Error(`permission denied for table ${table.name}: grant INSERT`);
+    throw new Error(`permission denied for table ${table.name}: ${OWNER_ADVICE}`);
   }
   const all = [...table.keys, ...table.columns];
   const other = all.find((column) => (present?.columns[column.name] ?? column.type) !== column.type);
@@ -121,16 +126,20 @@ function changesOf(table: EventTable, present: Relation | undefined, indexed: st
 /** Replaces a view in place, which keeps its grants and the users' views on it. Its comment tells which edition it is. */
 async function replaceView(
   client: Client,
-  { name, doc, columns, sql }: Report,
+  { name, doc, columns, columnDocs, sql }: Report,
   present: Relation | undefined,
   { tables, notice }: SchemaOptions,
 ): Promise<void> {
   const parts = [sql, ...tables.reports.flatMap(({ moreRows }) => moreRows?.[name] ?? [])];
   const definition = `${quoted(name)} (${columns.map(quoted).join(", ")}) AS (${parts.join(") UNION ALL (")})`;
-  const comment = `${doc} (${hash("sha256", definition).slice(0, 8)})`;
+  const comments = Object.entries(columnDocs).map(
+    ([column, text]) => `COMMENT ON COLUMN ${quoted(name)}.${quoted(column)} IS ${escapeLiteral(text)};`,
+  );
+  const statements = `CREATE OR REPLACE VIEW ${definition}; ${comments.join(" ")}`;
+  const comment = `${doc} (${hash("sha256", statements).slice(0, 8)})`;
   if (present?.comment === comment) return;
   try {
-    await client.query(`SAVEPOINT view; CREATE OR REPLACE VIEW ${definition};
+    await client.query(`SAVEPOINT view; ${statements}
       COMMENT ON VIEW ${quoted(name)} IS ${escapeLiteral(comment)}`);
   } catch (error) {
     if (!(error instanceof DatabaseError) || error.code !== INVALID_TABLE_DEFINITION) throw error;
