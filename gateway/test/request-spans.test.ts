@@ -8,7 +8,7 @@ import {
   SimpleSpanProcessor,
   TracerProvider,
 } from "@opentelemetry/sdk-trace";
-import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import { Outcome } from "../cluster-port.ts";
 import { DEVELOPMENT_KEY, startTestGateway, STOCK, type TestGateway } from "./test-gateway.ts";
 
@@ -140,4 +140,10 @@ test("within the span of an HTTP instrumentation, there is no second server span
   );
   const [{ kind, parentSpanContext }] = await spans(1);
   expect([kind, parentSpanContext!.spanId]).toEqual([SpanKind.INTERNAL, outer.spanContext().spanId]);
+});
+
+test("a gateway that closes makes the SDK send the spans that it still has", async () => {
+  using flush = vi.spyOn(TracerProvider.prototype, "forceFlush");
+  await (await startTestGateway()).gateway.close();
+  expect(flush).toHaveBeenCalledOnce();
 });
