@@ -69,7 +69,7 @@ export default defineConfig(({ mode }) => {
       // the clusters that must answer every request in time.
       maxWorkers: mode === "release" ? 2 : 3,
       // Speed is not tested: on a busy machine nothing but a hang fails.
-      testTimeout: isSlowRun ? 900_000 : 120_000,
+      testTimeout: mode === "fast" ? 120_000 : 900_000,
       hookTimeout: isSlowRun ? 900_000 : 120_000,
       expect: { poll: { timeout: 50_000, interval: isSlowRun ? 50 : 5 } },
     },

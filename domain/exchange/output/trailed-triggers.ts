@@ -27,7 +27,7 @@ export class TrailedTriggers {
   /** Call it when `WHOLE_TERMS` is activated: until then, triggers have moved without an event. */
   noteAll(context: Context): void {
     for (const market of this.trading.markets.all()) {
-      if (market.triggers !== undefined) this.note(market, context);
+      if ((market.triggers?.trailingOrders().length ?? 0) > 0) this.note(market, context);
     }
   }
 

@@ -49,6 +49,7 @@ async function start(isReleased: boolean) {
   const logFile = join(folder, "node.log");
   const node = await startNodeInProcess(declare(folder), {
     demo: false,
+    history: false, // Its thread would import a module that does not exist.
     logFile,
     logLevel: "warn",
   });

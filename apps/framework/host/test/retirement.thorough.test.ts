@@ -60,7 +60,7 @@ test("a new node of a one-file service without version 1 starts, and so does the
   const application = referral({ version: 2, oldestVersion: 2 });
   for (const starts of [1, 2]) {
     const build = { ...buildOf(application), code: `${starts}` };
-    const node = await startNodeInProcess(application, { data }, { build });
+    const node = await startNodeInProcess(application, { data, history: false }, { build });
     await command(node.url, "referral/charge", {});
     expect((await query(node.url, "referral/owed")).body).toEqual({ owed: 10 * starts });
     await node.stop();
@@ -88,11 +88,11 @@ test("a version is needed while it is active, and until the migration of the nex
       },
     });
   keepNumbers(rows({}), false);
-  const first = await startNodeInProcess(rows({}), { data });
+  const first = await startNodeInProcess(rows({}), { data, history: false });
   await command(first.url, "referral/fill", {});
   await first.stop();
   const migrations = { Visit: { table: "rows", handle() {} } };
-  const running = await startNodeInProcess(rows({ version: 2, migrations }), { data });
+  const running = await startNodeInProcess(rows({ version: 2, migrations }), { data, history: false });
   const [endpoints, secret] = [[running.node.address], openClientSecret(data)];
   const client = new ClusterClient({
     dialer: new TcpDialer(),

@@ -26,7 +26,7 @@ function start(percent: number, data: string): Promise<ApplicationNode> {
   });
   return startNodeInProcess(
     application,
-    { data },
+    { data, history: false }, // Its thread would import a module that does not exist.
     { build: { ...buildOf(application), code: `${percent}` } },
   );
 }
