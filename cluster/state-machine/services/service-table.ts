@@ -79,7 +79,9 @@ export class ServiceTable {
       return new ServedService(service, supported ?? { schemaId, version: versionMax });
     });
     const largest = inOrder.at(-1)?.schemaId ?? 0;
-    this.bySchemaId = Array.from({ length: largest + 1 }, () => undefined);
+    this.bySchemaId = [];
+    this.bySchemaId.length = largest + 1;
+    this.bySchemaId.fill(undefined); // The ids of a history are around 60,000, and `Array.from` takes a millisecond for so many.
     for (const [at, served] of this.all.entries()) {
       const { schemaId } = served.service;
       assert(schemaId > SYSTEM_SCHEMA_ID && schemaId < 65_536);

@@ -96,22 +96,26 @@ class ContractService implements Service {
     this.riskReducing = new Set(
       Object.values(commands).flatMap(({ id, reducesRisk }) => (reducesRisk ? id : [])),
     );
-    this.mayRejectInPart = embeddedRejectionTest(messages.contract);
+    this.mayRejectInPart = rejectionTests.getOrInsertComputed(messages.contract, embeddedRejectionTest);
     const parts = [handlers, ...(handlers.handledBy ?? [])];
     this.parts = parts;
-    this.commands = requestsOf(messages, commands, parts);
-    this.queries = requestsOf(messages, queries, parts);
+    const owners = ownersOf(parts);
+    this.commands = requestsOf(messages, commands, owners);
+    this.queries = requestsOf(messages, queries, owners);
     this.timers = new Map(
       Object.entries(timers).map(([timer, { id }]) => {
         const decoder = new (messages.decoder<TimerDecoder<object>>(timer))();
-        return [id, { decoder, ...handlerOf<TimerDecoder<object>>(parts, timer) }];
+        return [id, { decoder, ...handlerOf<TimerDecoder<object>>(owners, timer) }];
       }),
     );
-    this.called = new Map(calls.map((called) => [called.contract.schemaId, calledService(called, parts)]));
+    this.called = new Map(calls.map((called) => [called.contract.schemaId, calledService(called, owners)]));
     this.calls = [...this.called.keys()];
     this.effectKinds = new Map(Array.from(messages.effectKinds.values(), (kind) => [kind.name, kind]));
     this.effects = new Map(
-      Array.from(messages.effectKinds, ([effect, kind]) => [kind.name, handlerOf(parts, `${effect}Outcome`)]),
+      Array.from(messages.effectKinds, ([effect, kind]) => [
+        kind.name,
+        handlerOf(owners, `${effect}Outcome`),
+      ]),
     );
   }
 
@@ -235,14 +239,14 @@ class ContractService implements Service {
 function requestsOf(
   messages: ContractMessages,
   definitions: Readonly<Record<string, CommandDefinition | QueryDefinition>>,
-  parts: readonly object[],
+  owners: Owners,
 ): readonly (Request | undefined)[] {
   const requests: Request[] = [];
   for (const [name, definition] of Object.entries(definitions)) {
     const { id, roles = 0, since = 0 } = definition;
     const { starts = [] } = definition as CommandDefinition;
     const kinds = starts.map((effect) => messages.effectKinds.get(effect)!);
-    const handler = withRoomFor(kinds, handlerOf<Decoder<object>>(parts, name));
+    const handler = withRoomFor(kinds, handlerOf<Decoder<object>>(owners, name));
     const decoder = new (messages.decoder<Decoder<object>>(name))();
     // Requests of the first version exist in every version.
     requests[id] = { decoder, ...handler, roles, since: since <= 1 ? 0 : since };
@@ -264,14 +268,35 @@ function withRoomFor<Message>(kinds: readonly EffectKind[], handler: Handler<Mes
   };
 }
 
+/** Objects by the names of their members. */
+type Owners = ReadonlyMap<string, ReadonlySet<object>>;
+
+/** Lists each part's members once, because asking every part for every message takes most of the time to make a service. */
+function ownersOf(parts: readonly object[]): Owners {
+  const owners = new Map<string, Set<object>>();
+  for (const part of parts) {
+    for (
+      let level = part;
+      level !== null && level !== Object.prototype;
+      level = Object.getPrototypeOf(level)
+    ) {
+      for (const name of Object.getOwnPropertyNames(level)) {
+        if (name.startsWith("on")) owners.getOrInsertComputed(name, () => new Set()).add(part);
+      }
+    }
+  }
+  return owners;
+}
+
 const HANDLER = "one object that has it";
 
 /** Finds the object that handles a message. @throws ContractError if no object does, or several do */
-function handlerOf<Message>(parts: readonly object[], message: string): Handler<Message> {
+function handlerOf<Message>(byMethod: Owners, message: string): Handler<Message> {
   const method = `on${message}`;
-  const named = parts as readonly Readonly<Record<string, Handler<Message>["handle"] | undefined>>[];
-  // Unlike `part[method]`, this skips V8's inline cache, which would miss for every part and message.
-  const owners = named.filter((part) => Reflect.get(part, method) !== undefined);
+  const all = [...(byMethod.get(method) ?? [])] as readonly Readonly<
+    Record<string, Handler<Message>["handle"] | undefined>
+  >[];
+  const owners = all.filter((part) => part[method] !== undefined);
   const [owner] = owners;
   if (owner === undefined) throw new ContractError("MISSING_FIELD", method, undefined, HANDLER);
   if (owners.length > 1) {
@@ -281,12 +306,15 @@ function handlerOf<Message>(parts: readonly object[], message: string): Handler<
   return { owner, handle: owner[method]! };
 }
 
+/** All instances of a service share its test. */
+const rejectionTests = new WeakMap<Contract, Service["mayRejectInPart"]>();
+
 /** Codecs of called contracts. All instances of a service share them, because making them takes milliseconds. */
 const calledMessages = new WeakMap<Contract, ContractMessages>();
 
 function calledService(
   { contract, commands = Object.keys(contract.commands) }: CalledContract,
-  parts: readonly object[],
+  owners: Owners,
 ): Called {
   const messages = calledMessages.get(contract) ?? new ContractMessages(contract);
   calledMessages.set(contract, messages);
@@ -294,7 +322,7 @@ function calledService(
   const dispatch = outcomeDispatcher<object>(messages);
   const handlers = Object.fromEntries(
     commands.map((name) => {
-      const { owner, handle } = handlerOf(parts, `${name}Outcome`);
+      const { owner, handle } = handlerOf(owners, `${name}Outcome`);
       return [`on${name}Outcome`, handle.bind(owner)];
     }),
   );
