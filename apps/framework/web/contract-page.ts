@@ -49,7 +49,9 @@ function contractRoute(
   return async (app) => {
     const { catalog } = app.cluster;
     const forms = app.fieldForms;
-    const placeOf = (service: string): number => contracts.findIndex(({ name }) => name === service);
+    // The history's own queries come after those of the services.
+    const places = new Map(contracts.map(({ name }, place) => [name, place]));
+    const placeOf = (service: string): number => places.get(service) ?? contracts.length;
     const contract = {
       services: catalog.services
         .filter(({ name }) => isShown(name))

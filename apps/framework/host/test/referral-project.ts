@@ -10,7 +10,7 @@ import { makeDirectory, Program } from "@lockstep/test-kit/processes/program";
  * @param hasRows false for a history with nothing but events
  * @returns its folder
  */
-export function build(members: string, share: string, before?: string, hasRows: boolean = true): string {
+export function build(members: string, share: string, before?: string, projection: string = ""): string {
   const folder = makeDirectory();
   symlinkSync(resolve("node_modules"), join(folder, "node_modules"));
   const files = {
@@ -22,7 +22,7 @@ export function build(members: string, share: string, before?: string, hasRows: 
         commands: { Charge: { handle: (_, { state, version }) => void (state.owed += ${share}) } },
         queries: { Owed: { reply: { owed }, handle: (_, { state }) => state } },
       });
-      const history = { name: "statements", projections: ({ statement }) => [${hasRows ? "statement" : "{ ...statement, hasRows: false }"}] };
+      const history = { name: "statements", projections: ({ statement }) => [{ ...statement, ${projection} }] };
       export const application = defineApplication({
         name: "venue", description: "A venue.", module: import.meta.url, features: [accounts, access, webhooks, referral, history],
       });`,

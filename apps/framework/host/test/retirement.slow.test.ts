@@ -176,13 +176,15 @@ test.skipIf(natsMissing !== undefined)(
   120_000,
 );
 
-test.for(["its own history", "a history that must be rebuilt"])(
-  "after a retirement, a backup with an older snapshot is restored with %s, also without a projection's rows",
+test.for(["its own history, without a projection's rows", "a history that must be rebuilt"])(
+  "after a retirement, a backup with an older snapshot is restored with %s",
   { timeout: 120_000 },
   async (history) => {
     const [store, key] = [makeDirectory(), join(makeDirectory(), "key")];
     writeFileSync(key, "ab".repeat(32));
-    let folder = build("", "20", undefined, false);
+    const isRebuilt = history.endsWith("rebuilt");
+    const [before, after] = isRebuilt ? ["", "layout: 99"] : ["hasRows: false", "hasRows: false"];
+    let folder = build("", "20", undefined, before);
     const program = nodeProgram(
       () => join(folder, "main.js"),
       `--backup=${store}`,
@@ -195,15 +197,14 @@ test.for(["its own history", "a history that must be rebuilt"])(
     await cli("snapshot");
     await expect.poll(() => readdirSync(join(store, "bases")).join(), POLL).toContain("history");
     await cluster.stop();
-    folder = build("version: 2,", "version >= 2 ? 10 : 20", folder, false);
+    folder = build("version: 2,", "version >= 2 ? 10 : 20", folder, before);
     await cluster.startNodes(1);
     await cli("upgrade", "activate", "referral", "2");
     expect(await cli("upgrade", "retire", "referral", "1")).toContain("oldestVersion: 2,");
     await cluster.command(1, "referral/charge", {});
     await cluster.stop();
 
-    const isRebuilt = history !== "its own history";
-    folder = build("version: 2, oldestVersion: 2,", "10", folder, isRebuilt);
+    folder = build("version: 2, oldestVersion: 2,", "10", folder, after);
     const printed = await cli(
       "restore",
       store,

@@ -29,7 +29,8 @@ test.skipIf(!hasBrowser)(
     await search("never sent");
     await page.getByText("No rejections.").waitFor();
 
-    await page.getByRole("link", { name: "Rejections" }).click();
+    await page.getByRole("link", { name: "Effects" }).click();
+    await page.getByRole("link", { name: "rejections" }).click();
     await page.getByRole("columnheader", { name: "User" }).waitFor();
     await search("<b>bid</b>");
     await expect.poll(() => rows.count()).toBe(1);

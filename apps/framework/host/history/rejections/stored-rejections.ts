@@ -20,8 +20,8 @@ export type NumberOfId = (id: string) => string;
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** `clientId`, `clientOrderId`, `takeProfitClientOrderId`. */
-const CLIENT_ID_FIELD = /^(?:client|(\w+)Client)(?:[A-Z]\w*)?Id$/;
+/** Finds the word in `clientId`, `clientOrderId`, `takeProfitClientOrderId`. */
+const CLIENT_WORD = /^client(?=[A-Z])|(?<=\w)Client(?=[A-Z])/;
 const ACCOUNT_ID_MAX = 2 ** 32 - 2;
 
 /** Makes one rejection of a command that was rejected as a whole, and otherwise one of each rejected part. */
@@ -151,11 +151,11 @@ const planOf = (fields: Fields): Plan => plans.getOrInsertComputed(fields, newPl
 
 function newPlan(fields: Fields): Plan {
   const clientIds = Object.entries(fields).flatMap(([field, definition]) => {
-    const match = CLIENT_ID_FIELD.exec(field);
+    const match = field.endsWith("Id") ? CLIENT_WORD.exec(field) : null;
     const isPlainText =
       definition.kind === "ascii" || (definition.kind === "utf8" && !("personal" in definition));
     if (match === null || !(isPlainText || INTEGER_KINDS.has(definition.kind))) return [];
-    return [{ field, nameField: field.replace(/Id$/, "Name"), prefix: match[1] ?? "" }];
+    return [{ field, nameField: field.replace(/Id$/, "Name"), prefix: field.slice(0, match.index) }];
   });
   return {
     keptNames: new Set(Object.keys(fields).filter((name) => isKept(name, fields[name]))),

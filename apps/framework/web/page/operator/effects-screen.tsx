@@ -136,6 +136,9 @@ export function EffectsScreen(): JSX.Element {
           ))}
         </ul>
       </section>
+      <p class="empty">
+        Did a user's command fail? Find it among the <a href="#rejections">rejections</a>.
+      </p>
     </main>
   );
 }

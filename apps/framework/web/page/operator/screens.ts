@@ -7,6 +7,7 @@ export const rejectionsScreen: Screen = {
   name: "rejections",
   title: "Rejections",
   order: 84,
+  isUnlisted: true,
   roles: ["operator"],
   load: async () => (await load()).RejectionsScreen,
 };

@@ -15,6 +15,8 @@ export interface Screen {
   readonly isForStaff?: boolean;
   /** True if it shows how the system works, which customers do not see. */
   readonly isInternal?: boolean;
+  /** True if another screen links to it, and the header does not: that has room for about eight. */
+  readonly isUnlisted?: boolean;
   /** Roles for which the page opens on this screen, and not on the first one that they can use. */
   readonly homeOf?: readonly string[];
   /** Returns true while its feature cannot be used before something is done here. The feature then opens on it. */

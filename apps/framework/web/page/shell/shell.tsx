@@ -135,7 +135,7 @@ export function isOpenToUs({ roles: wanted }: Pick<Screen, "roles">): boolean {
 
 /** A switch between the user's products, if there are several; links to the screens of one, and to those of none. */
 function Navigation(): JSX.Element {
-  const open = screens.value;
+  const open = screens.value.filter(({ isUnlisted }) => isUnlisted !== true);
   const screensOf = (product?: string): Screen[] => open.filter((screen) => productOf(screen) === product);
   const products = [...new Set(open.flatMap((screen) => productOf(screen) ?? []))];
   const shown = products.find((product) => product === lastProduct.value) ?? products[0];
