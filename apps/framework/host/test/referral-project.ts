@@ -7,7 +7,7 @@ import { makeDirectory, Program } from "@lockstep/test-kit/processes/program";
  * Writes a project whose extension adds up shares of fees in its state.
  *
  * @param before folder of the previous build
- * @param hasRows false for a history with nothing but events
+ * @param projection members that replace those of the statement's projection
  * @returns its folder
  */
 export function build(members: string, share: string, before?: string, projection: string = ""): string {
