@@ -5,7 +5,7 @@ import type { DeclaredRoute } from "@lockstep/gateway/access/route-access";
 import { defaultLimits } from "@lockstep/gateway/limits";
 import { WebSocket } from "ws";
 import { ANSWER_MS_MAX, OPERATOR } from "./every-request.ts";
-import { pathOf, type Surface } from "./surface.ts";
+import { isFailure, pathOf, type Surface } from "./surface.ts";
 import type { Trial } from "./trial.ts";
 
 /** As much as the route for bank statements takes, which has the highest limit. */
@@ -84,7 +84,7 @@ async function sendFrames(
         socket.on("error", (error) => isHangUp(error) || reject(error));
         // A page that takes no WebSockets may answer as it does any GET.
         socket.on("unexpected-response", (sent, response) => {
-          if (response.statusCode! < 500) {
+          if (!isFailure(url, response.statusCode!)) {
             sent.destroy();
             return resolve(false);
           }

@@ -15,7 +15,7 @@ import { allProtocolsOf } from "@lockstep/host/application";
 import { command } from "@lockstep/test-kit/processes/node-request";
 import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
 import { WebSocket } from "ws";
-import { pathOf, type Surface } from "./surface.ts";
+import { isFailure, pathOf, type Surface } from "./surface.ts";
 import type { Steps } from "./trial.ts";
 
 /** An account and a market that requests are about. */
@@ -141,7 +141,9 @@ export async function getRoutes(
       }
       const isEndless = answer.headers.get("content-type")?.includes("event-stream") === true;
       const text = isEndless ? await answer.body!.cancel() : await answer.text();
-      if (answer.status >= 500) throw new Error(`status ${answer.status}: ${text?.slice(0, 200)}`);
+      if (isFailure(route.url, answer.status)) {
+        throw new Error(`status ${answer.status}: ${text?.slice(0, 200)}`);
+      }
       if (!answer.ok) throw new LockstepError(`STATUS_${answer.status}`, route.url, { status: 400 });
       return text?.length;
     });

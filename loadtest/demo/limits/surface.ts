@@ -37,3 +37,8 @@ export function pathOf({ url }: DeclaredRoute, ids: Readonly<Record<string, numb
   const named = url.replaceAll(/(\w+)s\/:id\b/g, "$1s/:$1Id");
   return named.replaceAll(/:(\w+)|\*/g, (_all, name: string) => `${ids[name] ?? 1}`);
 }
+
+/** True if a status says that the node has failed. The time machine gives up a replay after 30 s by design, with 504. */
+export function isFailure(url: string, status: number): boolean {
+  return status >= 500 && !(status === 504 && url.includes("/v1/past/"));
+}
