@@ -19,7 +19,9 @@ type Tier = (typeof TIERS)[number];
 const MEMORY_DISK = "/dev/shm";
 const MEMORY_DISK_BYTES_MIN = 4 * 2 ** 30;
 
-const LATE_HISTORY = pathToFileURL(join(import.meta.dirname, "apps/framework/testing/test/late-history.mjs"));
+const HISTORY_THREADS = pathToFileURL(
+  join(import.meta.dirname, "apps/framework/testing/test/history-threads.mjs"),
+);
 
 export default defineConfig(({ mode }) => {
   const tiers = tiersOf(mode);
@@ -60,7 +62,7 @@ export default defineConfig(({ mode }) => {
         sequence: { sequencer: LongestFirst },
       }),
       pool: "forks",
-      execArgv: [...SHORT_RUN_OPTIONS, `--import=${LATE_HISTORY.href}?seed=${TEST_SEED}`],
+      execArgv: [...SHORT_RUN_OPTIONS, `--import=${HISTORY_THREADS.href}?seed=${TEST_SEED}`],
       // Compiled sources are kept in node_modules from one run to the next, by their content.
       fsModuleCache: true,
       // Files share a worker's modules: none keeps state in them, and loading them for each file takes a fifth longer.

@@ -5,6 +5,8 @@ const LOOK_AGAIN_SECONDS = 0.002;
 const ASK_AGAIN_SECONDS = process.env["SLOW_TESTS"] === "1" ? 0.05 : LOOK_AGAIN_SECONDS;
 /** Share of the past waiting time between two checks: more frequent ones would slow down the processes. */
 const LOOK_AGAIN_SHARE = 0.02;
+/** After a costly check, such as one that reads a node's metrics, the pause is this many times as long, up to a limit. */
+const REST = { factor: 4, secondsMax: 0.25 };
 
 export function pause(seconds: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, seconds * 1_000));
@@ -22,13 +24,17 @@ export async function until(
   seconds: number = TIMEOUT_SECONDS,
 ): Promise<void> {
   const beganMs = performance.now();
-  for (let answer = holds(); !(await answer); answer = holds()) {
+  for (;;) {
+    const askedMs = performance.now();
+    const answer = holds();
+    if (await answer) return;
     const waited = (performance.now() - beganMs) / 1_000;
     if (waited > seconds) {
       throw new Error(`not within ${seconds} s: ${typeof what === "string" ? what : what()}`);
     }
     const leastSeconds = answer instanceof Promise ? ASK_AGAIN_SECONDS : LOOK_AGAIN_SECONDS;
-    await pause(Math.max(leastSeconds, waited * LOOK_AGAIN_SHARE));
+    const restSeconds = Math.min((REST.factor * (performance.now() - askedMs)) / 1_000, REST.secondsMax);
+    await pause(Math.max(leastSeconds, restSeconds, waited * LOOK_AGAIN_SHARE));
   }
 }
 
