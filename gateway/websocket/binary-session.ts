@@ -11,12 +11,12 @@ import { toProblem } from "../requests/to-problem.ts";
 import { AnswerFrame, AnswerKind, FLAG_SEQUENCE, RequestItem, RequestKind } from "./binary-frame.ts";
 import { type ClientSocket, CloseCode, type TurnEnd } from "./client-socket.ts";
 import { checkSession } from "./command-sequences.ts";
-import { webSocketUrl } from "./json-session.ts";
 import {
   ClientSession,
   type WebSocketPrincipal,
   type WebSocketServices,
   type WebSocketSession,
+  webSocketUrl,
 } from "./websocket-session.ts";
 
 /**
@@ -64,7 +64,7 @@ export class BinarySession extends ClientSession implements WebSocketSession {
         count++;
       }
       id = 0;
-      if (lastNumber !== undefined && !this.hasRoomFor(count)) this.sequences.hold(lastNumber);
+      if (lastNumber !== undefined && !this.inFlightCount.hasRoomFor(count)) this.sequences.hold(lastNumber);
       this.#admitFrame(count);
       if (firstCommandId !== undefined && this.#redirect(firstCommandId)) {
         if (lastNumber !== undefined) this.sequences.hold(lastNumber);
@@ -132,7 +132,7 @@ export class BinarySession extends ClientSession implements WebSocketSession {
         `The frame has ${count} items; it takes at most ${frameItemsMax}. Nothing was applied.`,
       );
     }
-    this.admit(count);
+    if (!this.inFlightCount.hasRoomFor(count)) throw this.inFlightCount.tooMany();
   }
 
   #take(item: RequestItem): void {
@@ -143,7 +143,7 @@ export class BinarySession extends ClientSession implements WebSocketSession {
         this.#submit(item);
         return;
       case RequestKind.Query:
-        this.inFlight++;
+        this.inFlightCount.add(1);
         requests.query(this.login.principal, item.payload, LINEARIZABLE, this.#handler(id, "query", false));
         return;
       case RequestKind.Session:
@@ -165,7 +165,7 @@ export class BinarySession extends ClientSession implements WebSocketSession {
     } catch (error) {
       return this.#addProblem(id, error);
     }
-    this.inFlight++;
+    this.inFlightCount.add(1);
     const { principal } = this.login;
     const entry = this.services.catalog.watchedCommandAt(item.view, item.payloadOffset);
     const handler = this.#handler(id, "command", identity !== undefined);
@@ -185,7 +185,7 @@ export class BinarySession extends ClientSession implements WebSocketSession {
   #handler(id: number, kind: "command" | "query", hasIdempotencyKey: boolean): AnswerHandler {
     return {
       onAnswer: (outcome, bytes, position) => {
-        this.inFlight--;
+        this.inFlightCount.add(-1);
         if (outcome === Outcome.Replied) this.#add(AnswerKind.Reply, id, position, bytes);
         else this.#addProblem(id, outcomeProblem(outcome, bytes, kind, hasIdempotencyKey));
       },

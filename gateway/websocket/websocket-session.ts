@@ -8,9 +8,9 @@ import type { GatewayCluster } from "../requests/gateway-cluster.ts";
 import type { GatewayLimits } from "../limits.ts";
 import { Problem } from "../problem.ts";
 import type { Requests } from "../requests/requests.ts";
-import { type CommandIdentity, holdPlace } from "../requests/idempotency.ts";
 import { type SessionSocket, CloseCode } from "./client-socket.ts";
 import { CommandSequences } from "./command-sequences.ts";
+import { InFlightCount } from "./in-flight-count.ts";
 import { checkMembers } from "./json-message.ts";
 import { LastCommands } from "./last-commands.ts";
 
@@ -43,7 +43,7 @@ export interface WebSocketSession {
 
 /** Parts of a session that both protocols have. */
 export abstract class ClientSession {
-  inFlight = 0;
+  protected readonly inFlightCount: InFlightCount;
   protected readonly lastCommands: LastCommands;
   readonly sequences: CommandSequences;
 
@@ -52,8 +52,13 @@ export abstract class ClientSession {
     protected readonly socket: SessionSocket,
     protected readonly login: WebSocketPrincipal,
   ) {
+    this.inFlightCount = new InFlightCount(services.limits);
     this.lastCommands = new LastCommands(services);
     this.sequences = new CommandSequences(services.cluster.port);
+  }
+
+  get inFlight(): number {
+    return this.inFlightCount.count;
   }
 
   onClose(): void {
@@ -69,24 +74,6 @@ export abstract class ClientSession {
     if (byteLength > anonymousFrameBytesMax && !this.login.isLoggedIn) {
       throw tooLarge(byteLength, anonymousFrameBytesMax, " before the login");
     }
-  }
-
-  protected hasRoomFor(count: number): boolean {
-    return this.inFlight + count <= this.services.limits.clientRequestsInFlightMax;
-  }
-
-  protected holdPlace(identity: CommandIdentity | undefined): void {
-    holdPlace(identity);
-  }
-
-  /** @param identity of a single command @throws Problem when too many requests would have no answer */
-  protected admit(count = 1, identity?: CommandIdentity): void {
-    if (this.hasRoomFor(count)) return;
-    this.holdPlace(identity);
-    throw new Problem(
-      "TOO_MANY_REQUESTS_IN_FLIGHT",
-      `Wait for replies: ${this.inFlight} requests are in flight. Nothing was applied.`,
-    );
   }
 }
 
@@ -200,6 +187,11 @@ export class WebSocketPrincipal {
       this.#socket.close(CloseCode.Unauthenticated, "KEY_CHANGED"),
     );
   }
+}
+
+/** Converts the address of a gateway, `http://host:port`, to that of its WebSocket. */
+export function webSocketUrl(gatewayUrl: string): string {
+  return `${gatewayUrl.replace(/^http/, "ws").replace(/\/$/, "")}/v1/ws`;
 }
 
 export function tooLarge(bytes: number, bytesMax: number, when = ""): Problem {
