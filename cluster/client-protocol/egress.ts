@@ -1,9 +1,10 @@
+import { compareCursorParts } from "@lockstep/domain/contract/history/cursor-order";
 import type { EventCursor } from "@lockstep/domain/contract/projection";
 import { writeU53 } from "@lockstep/domain/contract/values/integers";
 import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import type { BatchBuffer } from "../log/batches/batch-builder.ts";
 import { EventFilter } from "./event-filter.ts";
-import { compareCursors, type EventRing } from "./event-ring.ts";
+import type { EventRing } from "./event-ring.ts";
 import { frames, type Subscribe } from "./frame-codec.ts";
 import { DATED_EVENTS_OFFSET, EVENTS_OFFSET, FrameType, writeFrameHeader } from "./frame.ts";
 import { limits } from "../limits.ts";
@@ -80,7 +81,7 @@ export class Egress {
     const { from } = subscribe;
     const { end } = this.events;
     const isAhead =
-      from !== undefined && compareCursors(from.position, from.step, end.position, end.step) > 0;
+      from !== undefined && compareCursorParts(from.position, from.step, end.position, end.step) > 0;
     const cursor = from === undefined || isAhead ? this.events.endCursor() : this.events.cursorAfter(from);
     const subscriber: Subscriber = {
       id: subscribe.subscriptionId,
@@ -106,7 +107,7 @@ export class Egress {
     if (client.closed || subscriber?.ahead === undefined) return;
     const { position, step } = subscriber.ahead;
     const { end } = this.events;
-    if (compareCursors(position, step, end.position, end.step) > 0) this.resync(client, subscriber);
+    if (compareCursorParts(position, step, end.position, end.step) > 0) this.resync(client, subscriber);
   }
 
   /** Fills the clients' sockets with the events that they have room for, and writes each client once. */
@@ -130,7 +131,7 @@ export class Egress {
     const { ahead } = subscriber;
     if (ahead !== undefined) {
       const { end } = this.events;
-      if (compareCursors(ahead.position, ahead.step, end.position, end.step) > 0) return;
+      if (compareCursorParts(ahead.position, ahead.step, end.position, end.step) > 0) return;
       subscriber.ahead = undefined;
       const cursor = this.events.cursorAfter(ahead);
       if (cursor === undefined) this.resync(client, subscriber);

@@ -1,3 +1,4 @@
+import { compareCursorParts } from "@lockstep/domain/contract/history/cursor-order";
 import type { EventCursor } from "@lockstep/domain/contract/projection";
 import { assert } from "../assert.ts";
 import {
@@ -155,18 +156,20 @@ export class EventRing {
 
   /** @returns a cursor to the first event after `eventCursor`; `undefined` when events between are gone */
   cursorAfter(eventCursor: EventCursor): RingCursor | undefined {
-    if (compareCursors(eventCursor.position, eventCursor.step, this.gonePosition, this.goneStep) < 0) {
+    if (compareCursorParts(eventCursor.position, eventCursor.step, this.gonePosition, this.goneStep) < 0) {
       return undefined;
     }
     for (let at = 0; at < this.chunks.length; at++) {
       const chunk = this.chunks[at];
-      if (compareCursors(chunk.lastPosition, chunk.lastStep, eventCursor.position, eventCursor.step) <= 0) {
+      if (
+        compareCursorParts(chunk.lastPosition, chunk.lastStep, eventCursor.position, eventCursor.step) <= 0
+      ) {
         continue;
       }
       let offset = 0;
       while (
         offset < chunk.used && // The chunk's last cursor may be behind its last event.
-        compareCursors(
+        compareCursorParts(
           recordPosition(chunk.view, offset),
           recordStep(chunk.view, offset),
           eventCursor.position,
@@ -298,14 +301,4 @@ export class EventRing {
     this.chunks.push(chunk);
     return chunk;
   }
-}
-
-/** Compares two cursors. Negative: the first is before the second. */
-export function compareCursors(
-  position: number,
-  step: number,
-  otherPosition: number,
-  otherStep: number,
-): number {
-  return position !== otherPosition ? position - otherPosition : step - otherStep;
 }

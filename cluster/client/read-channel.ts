@@ -7,8 +7,8 @@ import {
   type QueryOptions,
   type Subscription,
 } from "@lockstep/domain/contract/cluster-port";
+import { compareCursorParts } from "@lockstep/domain/contract/history/cursor-order";
 import { readU53, writeU53 } from "@lockstep/domain/contract/values/integers";
-import { compareCursors } from "../client-protocol/event-ring.ts";
 import { encodeDatedSubscribe, encodeQuery, frames } from "../client-protocol/frame-codec.ts";
 import {
   Consistency,
@@ -236,7 +236,7 @@ export class ReadChannel {
       const recordBytes = recordLength(view, record);
       const position = recordPosition(view, record);
       const step = recordStep(view, record);
-      if (compareCursors(position, step, seenPosition, seenStep) > 0) {
+      if (compareCursorParts(position, step, seenPosition, seenStep) > 0) {
         seenPosition = position;
         seenStep = step;
         const message = record + RECORD_HEADER_BYTES;

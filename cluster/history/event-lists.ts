@@ -1,3 +1,4 @@
+import { isAfter } from "@lockstep/domain/contract/history/cursor-order";
 import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { readU53 } from "@lockstep/domain/contract/values/integers";
 import type {
@@ -10,7 +11,6 @@ import type {
 import type { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { SortedValues } from "./history-store.ts";
 import { EVENT_HEADER_BYTES, GatheredEvents } from "./gathered-events.ts";
-import { isAfter } from "./stretch-events.ts";
 
 // Storing events in blocks, with an index by key, would save about an eighth of the history's CPU time, but takes a fifth more
 // disk. Appending each event straight to its key's memory, instead of sorting at the commit, costs a sixth more in all,

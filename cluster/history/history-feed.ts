@@ -1,10 +1,10 @@
+import { isAfter } from "@lockstep/domain/contract/history/cursor-order";
 import type { EventCursor } from "@lockstep/domain/contract/projection";
 import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { type RingCursor, type EventRing } from "../client-protocol/event-ring.ts";
 import { recordLength, recordPosition, recordStep } from "../state-machine/tables/outputs.ts";
 import type { EventStretch } from "./event-taker.ts";
 import { LAST_STEP, wholePosition } from "./history.ts";
-import { isAfter } from "./stretch-events.ts";
 
 /** Most bytes of a stretch, but for one event that is longer: a chunk of the ring. */
 const STRETCH_BYTES = 1_048_576;

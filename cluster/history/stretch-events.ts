@@ -1,6 +1,6 @@
+import { compareCursorParts, isAfter } from "@lockstep/domain/contract/history/cursor-order";
 import type { EventCursor, EventTime } from "@lockstep/domain/contract/projection";
 import { assert } from "../assert.ts";
-import { compareCursors } from "../client-protocol/event-ring.ts";
 import {
   type Outputs,
   recordLength,
@@ -30,7 +30,7 @@ export function takeStretch(stretch: EventStretch, after: EventCursor, onRecord:
     at.step = recordStep(view, record);
     while (times[time] < at.position) time += 2;
     at.timeUs = times[time + 1];
-    if (compareCursors(at.position, at.step, afterPosition, afterStep) > 0) onRecord(view, record, at);
+    if (compareCursorParts(at.position, at.step, afterPosition, afterStep) > 0) onRecord(view, record, at);
   }
   const { position, step } = through ?? at;
   return isAfter({ position, step }, after) ? { position, step } : after;
@@ -58,8 +58,4 @@ export function continues(stretch: EventStretch, cursor: EventCursor): boolean {
 /** Returns the cluster time of the last batch; `undefined` for a stretch without one. */
 export function endTimeOf({ times }: EventStretch): number | undefined {
   return times.length === 0 ? undefined : times[times.length - 1];
-}
-
-export function isAfter(one: EventCursor, other: EventCursor): boolean {
-  return compareCursors(one.position, one.step, other.position, other.step) > 0;
 }

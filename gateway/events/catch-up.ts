@@ -1,6 +1,7 @@
+import { compareCursors } from "@lockstep/domain/contract/history/cursor-order";
 import type { Catalog, ChannelEntry } from "../catalog.ts";
 import type { ClusterPort, EventCursor, Subscription } from "../cluster-port.ts";
-import { compareCursors, type DecodedEvent, decodeEvent } from "./decoded-event.ts";
+import { type DecodedEvent, decodeEvent } from "./decoded-event.ts";
 import { type CatchUp, EventScan } from "./event-scan.ts";
 import type { EventStream } from "./event-stream.ts";
 import { STEP_MAX } from "../requests/request-options.ts";

@@ -1,6 +1,6 @@
+import { compareCursors, laterCursor } from "@lockstep/domain/contract/history/cursor-order";
 import type { ChannelEntry } from "../catalog.ts";
 import type { EventCursor, Subscription } from "../cluster-port.ts";
-import { compareCursors, laterCursor } from "./decoded-event.ts";
 import type { EventHub } from "./event-hub.ts";
 import type { ChannelListener } from "./event-stream.ts";
 import { RecentEvents } from "./recent-events.ts";

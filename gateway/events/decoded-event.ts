@@ -70,15 +70,6 @@ export class DecodedEvent implements EventCursor {
   }
 }
 
-/** Compares two cursors: below 0 if a comes before b, 0 if they are equal, above 0 if a comes after b. */
-export function compareCursors(a: EventCursor, b: EventCursor): number {
-  return a.position - b.position || a.step - b.step;
-}
-
-export function laterCursor(one: EventCursor, other: EventCursor): EventCursor {
-  return compareCursors(one, other) < 0 ? other : one;
-}
-
 export function decodeEvent(
   entry: EventEntry,
   view: DataView,

@@ -1,8 +1,9 @@
+import { compareCursors, laterCursor } from "@lockstep/domain/contract/history/cursor-order";
 import type { Catalog, ChannelEntry } from "../catalog.ts";
 import type { ClusterPort, EventCursor, EventListener, Subscription } from "../cluster-port.ts";
 import { STEP_MAX } from "../requests/request-options.ts";
 import type { CatchUpListener } from "./catch-up.ts";
-import { compareCursors, decodeEvent, laterCursor } from "./decoded-event.ts";
+import { decodeEvent } from "./decoded-event.ts";
 import type { EventStream } from "./event-stream.ts";
 
 /** One reader's need of the events of one key. */

@@ -1,6 +1,7 @@
+import { compareCursors } from "@lockstep/domain/contract/history/cursor-order";
 import type { Catalog, ChannelEntry, EventEntry } from "../catalog.ts";
 import type { ClusterPort, EventListener, EventCursor, Subscription } from "../cluster-port.ts";
-import { compareCursors, type DecodedEvent, decodeEvent } from "./decoded-event.ts";
+import { type DecodedEvent, decodeEvent } from "./decoded-event.ts";
 import { type EventReader, RecentEvents } from "./recent-events.ts";
 import { STEP_MAX } from "../requests/request-options.ts";
 

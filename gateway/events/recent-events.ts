@@ -1,7 +1,8 @@
+import { compareCursors } from "@lockstep/domain/contract/history/cursor-order";
 import type { ChannelEntry } from "../catalog.ts";
 import type { EventCursor } from "../cluster-port.ts";
 import { sharedText } from "../websocket/text-frames.ts";
-import { compareCursors, type DecodedEvent } from "./decoded-event.ts";
+import type { DecodedEvent } from "./decoded-event.ts";
 
 export interface EventReader {
   /** Cursor up to which the reader needs no event; `undefined` if it needs none of the present ones. */

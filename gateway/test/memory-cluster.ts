@@ -1,4 +1,5 @@
 import type { Context, RecordOutput, Service } from "@lockstep/domain/contract/context";
+import { compareCursors } from "@lockstep/domain/contract/history/cursor-order";
 import { MessageBuffer, NO_OUTPUT } from "@lockstep/domain/contract/message-buffer";
 import {
   type AnswerListener,
@@ -12,7 +13,6 @@ import {
   type SubmitOptions,
   type Subscription,
 } from "../cluster-port.ts";
-import { compareCursors } from "../events/decoded-event.ts";
 
 export const TIME_US = 1_700_000_000_000_000;
 

@@ -1,6 +1,7 @@
+import { compareCursors, laterCursor } from "@lockstep/domain/contract/history/cursor-order";
 import type { EventCursor } from "@lockstep/gateway/cluster-port";
 import { ChannelReader, type EventConsumer } from "@lockstep/gateway/events/channel-reader";
-import { compareCursors, type DecodedEvent, laterCursor } from "@lockstep/gateway/events/decoded-event";
+import type { DecodedEvent } from "@lockstep/gateway/events/decoded-event";
 import type { RecentEvents } from "@lockstep/gateway/events/recent-events";
 import {
   type FeedChannel,

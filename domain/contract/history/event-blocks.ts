@@ -1,4 +1,7 @@
 import type { ChannelEvents, EventCursor, EventTime, History, KeptEvent, Table } from "../projection.ts";
+import { isAfter } from "./cursor-order.ts";
+
+export { isAfter };
 
 /** Numbers of an account's blocks. Block `end` is the tail: the events after `last`. */
 export interface Span {
@@ -118,8 +121,4 @@ export class EventBlocks {
     }
     return low;
   }
-}
-
-export function isAfter(one: EventCursor, other: EventCursor): boolean {
-  return (one.position - other.position || one.step - other.step) > 0;
 }

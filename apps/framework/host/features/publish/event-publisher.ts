@@ -1,8 +1,9 @@
 import type { EventStretch, EventTaker } from "@lockstep/cluster/history/event-taker";
 import type { GapEnd } from "@lockstep/cluster/history/missed-events";
 import { LAST_STEP } from "@lockstep/cluster/history/history";
-import { isAfter, takeStretch } from "@lockstep/cluster/history/stretch-events";
+import { takeStretch } from "@lockstep/cluster/history/stretch-events";
 import { RECORD_HEADER_BYTES } from "@lockstep/cluster/state-machine/tables/outputs";
+import { isAfter } from "@lockstep/domain/contract/history/cursor-order";
 import type { Catalog, EventEntry } from "@lockstep/gateway/catalog";
 import type { EventCursor, EventTime } from "@lockstep/domain/contract/projection";
 
