@@ -1,3 +1,4 @@
+import { literal, Source } from "@lockstep/domain/contract/wire/codec/source";
 import type { ReportRow } from "../../../ports/reports.ts";
 import type { TakenEvent } from "../event-publisher.ts";
 import { CopyBuffer } from "./copy-buffer.ts";
@@ -57,20 +58,20 @@ export class CopyRows {
    * As in `messageJson`, a statement for each field lets V8 know the shape of the event:
    *
    *     value = row0["priceTicks"];
-   *     if (value === undefined) c0.none(); else convert(c0, 7, Number(row0["marketId"] ?? 0), value, true);
+   *     if (value === undefined) $1.none(); else $0($1, 7, Number(row0["marketId"] ?? 0), value, true);
    */
   private compile(eventTable: EventTable): EventWriter {
-    const constants: unknown[] = [];
-    const constant = (value: unknown): string => `c${constants.push(value) - 1}`;
-    const member = (depth: number, field: string): string => `row${depth}[${JSON.stringify(field)}]`;
+    const source = new Source(`postgres.${eventTable.name}`);
+    const convert = source.nameOf(this.convert);
+    const member = (depth: number, field: string): string => `row${depth}[${literal(field)}]`;
     const rowsOf = (table: EventTable, depth: number): string => {
-      const buffer = constant(this.buffers.getOrInsert(table, new CopyBuffer()));
+      const buffer = source.nameOf(this.buffers.getOrInsert(table, new CopyBuffer()));
       const writing = ({ type, conversion }: Column): string => {
         if (conversion !== undefined) {
           const { index, instrument } = conversion;
           const id =
             instrument === undefined ? 0 : `Number(${member(instrument.depth, instrument.field)} ?? 0)`;
-          return `convert(${buffer}, ${index}, ${id}, Number(value), ${type === "numeric"})`;
+          return `${convert}(${buffer}, ${index}, ${id}, Number(value), ${type === "numeric"})`;
         }
         if (type === "timestamp with time zone") return `${buffer}.time(value)`;
         if (type === "jsonb") return `${buffer}.text(JSON.stringify(value))`;
@@ -78,7 +79,7 @@ export class CopyRows {
       };
       const cells = table.columns.map((column) => {
         const value =
-          "field" in column ? member(depth, column.field) : `${constant(column)}.read(row${depth})`;
+          "field" in column ? member(depth, column.field) : `${source.nameOf(column)}.read(row${depth})`;
         return `value = ${value}; if (value === undefined) ${buffer}.none(); else ${writing(column)};`;
       });
       const lists = Array.from(
@@ -94,10 +95,8 @@ export class CopyRows {
         ...lists,
       ].join("\n");
     };
-    const body = `return (event, row0) => { let value; ${rowsOf(eventTable, 0)} };`;
-    // oxlint-disable-next-line typescript/no-implied-eval -- The text has only numbers and quoted names of the contract.
-    const make = new Function("convert", ...constants.map((_, at) => `c${at}`), body);
-    return this.writers.getOrInsert(eventTable, make(this.convert, ...constants) as EventWriter);
+    const writer = source.evaluate<EventWriter>(`(event, row0) => { let value; ${rowsOf(eventTable, 0)} }`);
+    return this.writers.getOrInsert(eventTable, writer);
   }
 
   private readonly convert = (
