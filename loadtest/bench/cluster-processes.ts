@@ -2,11 +2,13 @@ import { existsSync, mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { type NodeProgram, nodeProgram } from "@lockstep/test-kit/processes/node-program";
+import { until } from "@lockstep/test-kit/until";
 import { READY } from "./server-ready.ts";
 import { PROJECT, type Workplace } from "../workplace.ts";
 
 /** Limit that no load test reaches, in requests a second. */
 const RATE_LIMIT = 1_000_000_000;
+const CATCH_UP_SECONDS_MAX = 1_800;
 
 /** Folder of the application under load: the demo, or what a fork has kept. All of them have accounts. */
 export const APPLICATION: string =
@@ -90,4 +92,17 @@ export async function startCluster(
   });
   workplace.clusters.push(cluster);
   return cluster;
+}
+
+/** Waits until a reader of node 1's log has reached what is committed now. */
+export async function untilCaughtUp(
+  cluster: ClusterProcesses,
+  reader: "backup" | "history" | "publishing",
+): Promise<void> {
+  const target = await cluster.commitPosition();
+  const isThere = async (): Promise<boolean> => {
+    const status = await cluster.status(1);
+    return status !== undefined && (status[reader]?.position ?? 0) >= target;
+  };
+  await until(isThere, `${reader} at position ${target}`, CATCH_UP_SECONDS_MAX);
 }

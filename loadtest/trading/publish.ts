@@ -1,10 +1,9 @@
-import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import { PostgresServer } from "@lockstep/test-kit/processes/postgres-server";
-import { pause, until } from "@lockstep/test-kit/until";
+import { pause } from "@lockstep/test-kit/until";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { measureLoops, noAnswers } from "../bench/closed-loops.ts";
-import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
+import { exchangeNode, startCluster, untilCaughtUp } from "../bench/cluster-processes.ts";
 import { machineLine } from "../bench/machine.ts";
 import { readProcessUsage, residentBytesOf } from "../bench/process-usage.ts";
 import { thousands } from "../bench/report.ts";
@@ -45,7 +44,6 @@ export interface PublishReport extends Report<PublishOptions> {
 /** The defaults of `ws`. */
 const LOAD = { mix: "realistic", markets: 100, accounts: 1_000, connections: 4 } as const;
 const SAMPLES = 10;
-const CATCH_UP_SECONDS_MAX = 1_800;
 
 /** Sends the JSON load of `ws` to new nodes, by turns without and with a copy in PostgreSQL. */
 export async function measurePublish(
@@ -102,21 +100,14 @@ async function measureRun(
   });
   if (outage) await database?.startAgain();
   const endedMs = performance.now();
-  if (database !== undefined) await untilAt(cluster, "publishing");
+  if (database !== undefined) await untilCaughtUp(cluster, "publishing");
   const catchUpSeconds = (performance.now() - endedMs) / 1_000;
-  await untilAt(cluster, "history");
+  await untilCaughtUp(cluster, "history");
   const commands = loops.reduce((sum, { answered }) => sum + answered, 0);
   const cpuUsPerCommand = (1e6 * (cpuSeconds() - cpuSecondsBefore)) / commands;
   await cluster.stop();
   const isPublishing = database !== undefined;
   return { isPublishing, commandsPerSecond, cpuUsPerCommand, residentBytes, lagSecondsMax, catchUpSeconds };
-}
-
-async function untilAt(cluster: ClusterProcesses, reader: "publishing" | "history"): Promise<void> {
-  const target = await cluster.commitPosition();
-  const isThere = async (): Promise<boolean> =>
-    ((await cluster.status(1))?.[reader]?.position ?? 0) >= target;
-  await until(isThere, `${reader} at position ${target}`, CATCH_UP_SECONDS_MAX);
 }
 
 export function publishText({ machine, runs }: PublishReport): string {

@@ -10,14 +10,14 @@ import {
 import { LockstepClient } from "@lockstep/gateway/client/client";
 import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
 import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
-import { exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
+import { exchangeNodeOf, startCluster, untilCaughtUp } from "../../bench/cluster-processes.ts";
 import { buildOf } from "../../trading/against/released-build.ts";
 import { PROJECT } from "../../workplace.ts";
 import { addBusyAccount } from "./busy-account.ts";
 import { compare, type Comparison, type Cost, CostMeter } from "./cost-meter.ts";
 import { runCliCommands } from "./every-cli-command.ts";
 import { createKey, exportLists, getRoutes, sendRequests, type Subject, subscribe } from "./every-request.ts";
-import { LARGE_VENUE, type LimitsOptions, LONG_SECONDS_MAX, untilCaughtUp } from "./limits.ts";
+import { LARGE_VENUE, type LimitsOptions, LONG_SECONDS_MAX } from "./limits.ts";
 import { nativeOperator, preferringGateway } from "./operators.ts";
 import { type Surface, surfaceOf } from "./surface.ts";
 import { type Failure, Trial } from "./trial.ts";
@@ -117,7 +117,7 @@ async function measureAt(
       quiet: { ...quiet, onlyWith: ["marketId", "assetId"] },
       customer: { ids, symbol: VENUE_SYMBOL, key, onlyWith: Object.keys(ids) },
     };
-    await untilCaughtUp(cluster, ({ history }) => history?.position);
+    await untilCaughtUp(cluster, "history");
 
     const meter = new CostMeter(trial, cluster.programOf(1).pid, new RegExp(options.only ?? "."), smaller);
     tell("every query, export, page and channel");

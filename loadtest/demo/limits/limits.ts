@@ -17,9 +17,9 @@ import { LockstepClient } from "@lockstep/gateway/client/client";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { Program } from "@lockstep/test-kit/processes/program";
 import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
-import { pause, until } from "@lockstep/test-kit/until";
+import { pause } from "@lockstep/test-kit/until";
 import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
-import { exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
+import { exchangeNodeOf, startCluster, untilCaughtUp } from "../../bench/cluster-processes.ts";
 import { residentBytesOf } from "../../bench/process-usage.ts";
 import { buildOf } from "../../trading/against/released-build.ts";
 import { PROJECT } from "../../workplace.ts";
@@ -134,9 +134,7 @@ export async function measureLimits(options: LimitsOptions, bench: Bench): Promi
     tell("fill one account");
     const account = await fillAccount(trial, native, url, Math.max(2 * HOLDS_MAX, share(assetsMax)));
     figures.fullness = account.fullness;
-    await longStep("the history catches up", () =>
-      untilCaughtUp(cluster, ({ history }) => history?.position),
-    );
+    await longStep("the history catches up", () => untilCaughtUp(cluster, "history"));
     const subjects = [
       { ids: venue, symbol: VENUE_SYMBOL, key: await createKey(url, FIRST_PRINCIPAL_ID) },
       account,
@@ -152,9 +150,7 @@ export async function measureLimits(options: LimitsOptions, bench: Bench): Promi
     await readEverything();
     await longStep("snapshot", () => cluster.ask(1, { ask: "snapshot" }, LONG_SECONDS_MAX * 1_000));
     figures.residentBytes = residentBytesOf(cluster.programOf(1).pid, "RssAnon");
-    await longStep("the continuous backup catches up", () =>
-      untilCaughtUp(cluster, (status) => status.backup?.position),
-    );
+    await longStep("the continuous backup catches up", () => untilCaughtUp(cluster, "backup"));
     await longStep("one-off backup", () => backUp(build, cluster, inWorkplace("copy")));
     await longStep("restart", () => cluster.terminate(1).then(startNode), false);
     await readEverything(); // A node builds some indexes at their first use.
@@ -221,18 +217,6 @@ async function keepOrdersFlowing(
   flow().catch((error: Error) => {
     if (!orders.isOver) trial.fail(`the orders have stopped: ${error.message}`);
   });
-}
-
-export async function untilCaughtUp(
-  cluster: ClusterProcesses,
-  positionOf: (status: NodeStatus) => number | undefined,
-): Promise<void> {
-  const target = await cluster.commitPosition();
-  const isThere = async (): Promise<boolean> => {
-    const status = await cluster.status(1);
-    return status !== undefined && (positionOf(status) ?? 0) >= target;
-  };
-  await until(isThere, `position ${target}`, LONG_SECONDS_MAX);
 }
 
 async function backUp(build: string, cluster: ClusterProcesses, into: string): Promise<void> {
