@@ -14,7 +14,6 @@ import { withForks } from "./node/fork-feature.ts";
 import { demoOf } from "./node/joined-demo.ts";
 import { webUi } from "./node/web-ui.ts";
 
-// An application lists its features, and a feature starts with its application, so one file declares both.
 export type {
   CommandGroup,
   CommandModule,

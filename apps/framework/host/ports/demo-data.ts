@@ -10,6 +10,23 @@ export const HOUSE_PRINCIPAL_ID = 2;
 /** Principal that owns the accounts of the demo's bots. */
 export const BOTS_PRINCIPAL_ID = 100;
 
+/** Demo data, sent as ordinary commands to a new log by the leader. */
+export interface Demo {
+  /** True when the last item that `fill` creates exists, or the log has other uses. Another node may be filling it. */
+  isThere(channel: ClientChannel): Promise<boolean>;
+  /**
+   * Sends the demo's commands. After an interruption it is called again; commands in the same order as before are
+   * answered, and not applied twice.
+   * @param nowUs wall clock, microseconds since 1970
+   */
+  fill(channel: ClientChannel, nowUs: number): Promise<void>;
+  /**
+   * URLs of compiled modules that keep the demo moving. `npm start` runs them in threads beside the nodes, with their
+   * addresses in `LOCKSTEP_URL`, the development key in `LOCKSTEP_KEY`, and their options as `workerData`.
+   */
+  readonly program?: string | readonly string[];
+}
+
 /** A feature's part of the demo data, which needs the features `accounts` and `access`. */
 export interface FeatureDemo {
   /** Sends its commands, always in the same order; see `Demo.fill`. */
