@@ -1,5 +1,6 @@
 import { BlockMarks } from "../../contract/history/block-marks.ts";
-import { type ChosenEvents, EventBlocks, isAfter } from "../../contract/history/event-blocks.ts";
+import { isAfter } from "../../contract/history/cursor-order.ts";
+import { type ChosenEvents, EventBlocks } from "../../contract/history/event-blocks.ts";
 import type { ChannelEvents, EventCursor, History } from "../../contract/projection.ts";
 import { decoders } from "./statement-messages.ts";
 
