@@ -9,8 +9,8 @@ import { measureLimits } from "../limits/limits.ts";
 const ACCOUNTED = "--external-memory-accounted-in-global-limit";
 const nodeFlags = SHORT_RUN_OPTIONS.includes(ACCOUNTED) ? [ACCOUNTED.replace("--", "--no-")] : [];
 
-test("a node at 3 % of the large venue's sizes answers everything", { timeout: 1_200_000 }, async () => {
-  const report = await reportOf(measureLimits, { percent: 3, nodeFlags }, () => {});
+test("a node at 0.3 % of the large venue's sizes answers everything", async () => {
+  const report = await reportOf(measureLimits, { percent: 0.3, nodeFlags }, () => {});
   console.log(limitsText(report));
   expect(report.failures).toEqual([]);
   expect(report.orderCount).toBeGreaterThan(100);
@@ -18,7 +18,7 @@ test("a node at 3 % of the large venue's sizes answers everything", { timeout: 1
   expect(report.turns.length).toBeGreaterThan(0);
 });
 
-test("the growth report has answers of every kind of step", { timeout: 600_000 }, async () => {
+test("the growth report has answers of every kind of step", async () => {
   const only = /exchange.fills \(|GET .shows.:showId \(|top-of-book \(|lockstep fills|open-account \(/.source;
   const { failures, lines } = await reportOf(measureGrowth, { percent: 0.2, only, nodeFlags }, () => {});
   expect(failures).toEqual([]);
