@@ -38,6 +38,7 @@ class Venue {
   async open(nodes: number, ...args: string[]): Promise<this> {
     const cluster = (this.cluster = await ClusterProcesses.start(nodes, {
       program: nodeProgram(() => join(this.running, "main.js"), ...args),
+      inProcess: "all",
     }));
     await until(
       async () => (await cluster.rawQuery(1, "referral/owed")).status === 200,
@@ -122,7 +123,7 @@ describe("a build that differs only in what it stores", () => {
     venue = await new Venue().open(3, `--backup=${store}`, `--backup-key-file=${key}`);
     const { cluster } = venue;
     await cluster.makeLeader(1);
-    await cluster.kill(3);
+    await cluster.terminate(3);
     rmSync(cluster.directoryOf(3), { recursive: true });
     venue.running = venue.changed;
     await cluster.rawStartNodes(3);
@@ -138,7 +139,7 @@ describe("a build that differs only in what it stores", () => {
     );
     await cluster.stop();
     rmSync(cluster.directoryOf(3), { recursive: true });
-  }, 180_000);
+  });
   afterAll(stopProcesses);
 
   test("is quarantined as a member with a new disk", () => {
@@ -184,7 +185,7 @@ describe("a build that differs only in what it stores", () => {
     ],
     ["a start after the restore of a copy", () => venue.startAfter("restore", venue.copy()), REFUSED],
     ["a start after recover", () => venue.startAfter("recover", "--force-single", "--accept-loss"), REFUSED],
-  ])("is found out by %s", { timeout: 120_000 }, async ([, replay, outcome]) => {
+  ])("is found out by %s", async ([, replay, outcome]) => {
     expect(await replay()).toMatch(outcome);
   });
 
@@ -198,7 +199,7 @@ describe("a build that differs only in what it stores", () => {
     expect(
       await venue.cli("backup", "verify", await withoutNotes(url!, "0".repeat(16)), ...withKey),
     ).toContain(`does not reproduce what was recorded for one of the positions 1 to ${last}`);
-  }, 120_000);
+  });
 
   test("starts after a restore with --accept-answers, and has its own results", async () => {
     const data = newPath();
@@ -208,11 +209,15 @@ describe("a build that differs only in what it stores", () => {
       "--cluster",
       /--cluster (\d+)/.exec(printed)![1]!,
     );
-    const restored = new ClusterProcesses(await LoopbackPorts.take(1), [1], { data, program });
+    const restored = new ClusterProcesses(await LoopbackPorts.take(1), [1], {
+      data,
+      program,
+      inProcess: "all",
+    });
     await restored.startNodes(1);
     expect((await restored.query(1, "referral/owed")).body).toEqual({ owed: 20 });
     await restored.stop();
-  }, 120_000);
+  });
 
   test.skipIf(natsMissing !== undefined)(
     "is found out by log export, by log import without any disk, and by a start after that",
@@ -235,7 +240,6 @@ describe("a build that differs only in what it stores", () => {
       expect(printed).toMatch(REPORTED);
       expect(await venue.start(into, printed, [1, 2, 3])).toMatch(REFUSED);
     },
-    120_000,
   );
 
   test.skipIf(natsMissing !== undefined)(
@@ -254,7 +258,6 @@ describe("a build that differs only in what it stores", () => {
         expect((await cluster.query(nodeId, "referral/owed")).body).toEqual({ owed: 40 });
       }
     },
-    120_000,
   );
 
   async function replayCapture(): Promise<string> {

@@ -1,7 +1,9 @@
 import { cpSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { makeDirectory, Program } from "@lockstep/test-kit/processes/program";
+import { composedApplications } from "@lockstep/host/node/application-folder";
+import { applicationBeside } from "@lockstep/test-kit/processes/in-process-node";
+import { lockstep, makeDirectory, Program } from "@lockstep/test-kit/processes/program";
 
 /**
  * Writes a project whose extension adds up shares of fees in its state.
@@ -42,7 +44,12 @@ export function build(members: string, share: string, before?: string, projectio
 
 /** Runs the CLI of a project. @returns all that it has printed */
 export async function cliOf(folder: string, data: string, ...words: string[]): Promise<string> {
-  const named = ["--app", "venue", "--data", data];
-  const { stdout, stderr } = await new Program(join(folder, "cli.js"), [...named, ...words]).ended;
+  const args = ["--app", "venue", "--data", data, ...words];
+  composedApplications.set("venue", await applicationBeside(join(folder, "main.js")));
+  const needsProcess = words[0] === "backtest"; // It replaces globals.
+  const { stdout, stderr } = await (needsProcess
+    ? new Program(join(folder, "cli.js"), args).ended
+    : lockstep(...args));
+  composedApplications.delete("venue");
   return stdout + stderr;
 }

@@ -15,7 +15,10 @@ let running: string;
 /** Starts three nodes that charge 20, and lets node 1, which has led, lose its disk. It starts next with a build that charges 10. */
 async function afterLossOfLeader(): Promise<ClusterProcesses> {
   running = build("", "20");
-  const cluster = await ClusterProcesses.start(3, { program: nodeProgram(() => join(running, "main.js")) });
+  const cluster = await ClusterProcesses.start(3, {
+    program: nodeProgram(() => join(running, "main.js")),
+    inProcess: [2, 3],
+  });
   await until(
     async () => (await cluster.rawQuery(1, "referral/owed")).status === 200,
     "the extension is added",
@@ -48,7 +51,7 @@ test("a changed build on a new disk does not outvote the others on what it has m
   await charge(cluster);
   await cluster.rawStartNodes(1);
   await expectOnlyFirstInQuarantine(cluster);
-}, 120_000);
+});
 
 test("nor on a later command, although it has agreed on the whole log and has restarted", async () => {
   const cluster = await afterLossOfLeader();
@@ -60,7 +63,7 @@ test("nor on a later command, although it has agreed on the whole log and has re
   await cluster.query(1, "referral/owed");
   await charge(cluster);
   await expectOnlyFirstInQuarantine(cluster);
-}, 120_000);
+});
 
 test("the right build on the disk of a quarantined node advises a rebuild, and not to accept its answers", async () => {
   const cluster = await afterLossOfLeader();
@@ -72,4 +75,4 @@ test("the right build on the disk of a quarantined node advises a rebuild, and n
   const { stderr } = await cluster.startAndFail(1);
   expect(stderr).toMatch(/ANSWERS_DIFFER[^]*in quarantine[^]*node rebuild 1/);
   expect(stderr).not.toContain("accept-answers");
-}, 120_000);
+});

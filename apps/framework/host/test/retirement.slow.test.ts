@@ -12,13 +12,11 @@ import { build, cliOf } from "./referral-project.ts";
 
 afterEach(stopProcesses);
 
-const POLL = { timeout: 30_000 };
-
 /** A cluster that has run version 1 and then version 2, and the build without the branch of version 1. */
 async function changedCluster(nodes: number, ...args: string[]) {
   let folder = build("", "20");
   const program = nodeProgram(() => join(folder, "main.js"), ...args);
-  const cluster = await ClusterProcesses.start(nodes, { program });
+  const cluster = await ClusterProcesses.start(nodes, { program, inProcess: "all" });
   const post = async (path: string, body: object = {}): Promise<unknown> =>
     cluster.command(await cluster.leader(), path, body);
   const cli = (...words: string[]): Promise<string> => cliOf(folder, cluster.data, ...words);
@@ -29,7 +27,7 @@ async function changedCluster(nodes: number, ...args: string[]) {
     await cluster.caughtUp(nodeId);
   };
   // The first leader adds the extension when it has met all voters.
-  await expect.poll(async () => (await cluster.rawQuery(1, "referral/owed")).status, POLL).toBe(200);
+  await expect.poll(async () => (await cluster.rawQuery(1, "referral/owed")).status).toBe(200);
   await post("referral/charge");
   await post("accounts/create-asset", { code: "EUR", decimals: 2 });
   await post("accounts/open-account", { ownerPrincipalId: 1 });
@@ -41,7 +39,7 @@ async function changedCluster(nodes: number, ...args: string[]) {
   await cluster.leader();
   expect(await cli("upgrade", "retire", "referral", "1")).toContain("version 1 of referral is active");
   await expect
-    .poll(() => cli("upgrade", "activate", "referral", "2"), POLL)
+    .poll(() => cli("upgrade", "activate", "referral", "2"))
     .toContain("version 2 of referral is active");
   await post("referral/charge");
   return {
@@ -95,7 +93,7 @@ test("a build without the old branch runs after the retirement, through a restar
   await post("referral/charge");
   // `replay` reads node 1, which must keep its old log whoever leads.
   await cluster.makeLeader(1);
-  await cluster.kill(2);
+  await cluster.terminate(2);
   rmSync(cluster.directoryOf(2), { recursive: true });
   await cluster.startNodes(2);
   for (const nodeId of cluster.nodeIds) await expectWholePast(cluster, nodeId, 40);
@@ -112,10 +110,11 @@ test("a build without the old branch runs after the retirement, through a restar
   const copy = new ClusterProcesses(await LoopbackPorts.take(1), [1], {
     data: restored,
     program: { ...program, args },
+    inProcess: "all",
   });
   await copy.startNodes(1);
   await expectWholePast(copy, 1, 40);
-}, 300_000);
+});
 
 test("one build after the other rebuilds a lost history that none can replay alone", async () => {
   const { cluster, post, cli, use, restart, changed } = await changedCluster(1);
@@ -149,10 +148,10 @@ test("one build after the other rebuilds a lost history that none can replay alo
     use(newest);
     await finish();
     await cluster.startNodes(1);
-    await expect.poll(changes, POLL).toEqual([5, 4, 3, 2, 500]);
+    await expect.poll(changes).toEqual([5, 4, 3, 2, 500]);
     await expect.poll(() => existsSync(join(cluster.directoryOf(1), "history-partial"))).toBe(false);
   }
-}, 300_000);
+});
 
 test.skipIf(natsMissing !== undefined)(
   "the retirement trims the log on NATS servers, and waits for the publisher",
@@ -168,17 +167,15 @@ test.skipIf(natsMissing !== undefined)(
     expect((await log.bounds()).firstIndex).toBeGreaterThan(1);
     await log.close();
     use(retired);
-    await cluster.kill(1);
+    await cluster.terminate(1);
     rmSync(cluster.directoryOf(1), { recursive: true });
     await cluster.startNodes(1);
     expect((await cluster.query(1, "referral/owed")).body).toEqual({ owed: 30 });
   },
-  120_000,
 );
 
 test.for(["its own history, without a projection's rows", "a history that must be rebuilt"])(
   "after a retirement, a backup with an older snapshot is restored with %s",
-  { timeout: 120_000 },
   async (history) => {
     const [store, key] = [makeDirectory(), join(makeDirectory(), "key")];
     writeFileSync(key, "ab".repeat(32));
@@ -190,12 +187,12 @@ test.for(["its own history, without a projection's rows", "a history that must b
       `--backup=${store}`,
       `--backup-key-file=${key}`,
     );
-    const cluster = await ClusterProcesses.start(1, { program });
+    const cluster = await ClusterProcesses.start(1, { program, inProcess: "all" });
     const cli = (...words: string[]): Promise<string> => cliOf(folder, cluster.data, ...words);
-    await expect.poll(async () => (await cluster.rawQuery(1, "referral/owed")).status, POLL).toBe(200);
+    await expect.poll(async () => (await cluster.rawQuery(1, "referral/owed")).status).toBe(200);
     await cluster.command(1, "referral/charge", {});
     await cli("snapshot");
-    await expect.poll(() => readdirSync(join(store, "bases")).join(), POLL).toContain("history");
+    await expect.poll(() => readdirSync(join(store, "bases")).join()).toContain("history");
     await cluster.stop();
     folder = build("version: 2,", "version >= 2 ? 10 : 20", folder, before);
     await cluster.startNodes(1);

@@ -8,6 +8,7 @@ import { takeSecrets } from "@lockstep/host/node/files/key-file";
 import { readyText } from "@lockstep/host/node/local-cluster/ready";
 import { parseOptions } from "@lockstep/host/node/options/option-parser";
 import { startError } from "@lockstep/host/node/start-error";
+import { releaseFirstVersions } from "@lockstep/host/node/versions/numbers-file";
 import { until } from "../until.ts";
 import { dropShellSettings, type Ended, nodesInProcess, Program } from "./program.ts";
 
@@ -67,6 +68,7 @@ export class InProcessNode {
     // On a machine with many processors, the default would start gateway processes.
     const { kind, options } = parseOptions(application, ["node", "main.js", "--gateways=0", ...this.args]);
     if (kind !== "node") throw new Error("a local cluster consists of processes: add --node or --nodes 1");
+    if (!options.production) releaseFirstVersions(application);
     if (options.secrets !== undefined) takeSecrets(options.secrets, options.data);
     // Loaded late: load tests and the torture test start only processes.
     const { startApplicationNode } = await import("@lockstep/host/application-node");
@@ -98,7 +100,11 @@ export function processOf(node: Program | InProcessNode): Program {
   throw new TypeError("this node runs in the test's process: start it without inProcess");
 }
 
-async function applicationBeside(main: string): Promise<Application> {
-  const { href } = pathToFileURL(resolve(repositoryRoot, main, "../application.js"));
-  return ((await import(href)) as { application: Application }).application;
+let loadCount = 0;
+
+/** Loads the `application.js` beside a compiled `main.js`. One that a test has written is run again, because it reads its numbers. */
+export async function applicationBeside(main: string): Promise<Application> {
+  const path = resolve(repositoryRoot, main, "../application.js");
+  const url = pathToFileURL(path).href + (path.startsWith(repositoryRoot) ? "" : `?load=${++loadCount}`);
+  return ((await import(url)) as { application: Application }).application;
 }
