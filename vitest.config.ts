@@ -73,7 +73,7 @@ export default defineConfig(({ mode }) => {
       // Speed is not tested: on a busy machine nothing but a hang fails.
       testTimeout: mode === "fast" ? 120_000 : 900_000,
       hookTimeout: isSlowRun ? 900_000 : 120_000,
-      expect: { poll: { timeout: 50_000, interval: isSlowRun ? 50 : 5 } },
+      expect: { poll: { timeout: isSlowRun ? 240_000 : 50_000, interval: isSlowRun ? 100 : 10 } },
     },
   };
 });

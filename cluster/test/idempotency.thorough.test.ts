@@ -117,7 +117,7 @@ describe("the idempotency table", () => {
       { numRuns: 80, seed: 11 },
     );
     for (const [what, count] of Object.entries(met)) expect([what, count > 100]).toEqual([what, true]);
-  }, 30_000);
+  });
 
   test("grows while its oldest entry is in the middle of its memory", () => {
     const table = new IdempotencyTable({

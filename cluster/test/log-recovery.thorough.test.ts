@@ -290,4 +290,4 @@ test("a bit flipped anywhere in the files never changes or loses what was acknow
   expect(outcomes.intact + outcomes.torn + outcomes.refused).toBe(10);
   expect(outcomes.intact).toBeGreaterThan(0);
   expect(outcomes.refused).toBeGreaterThan(0);
-}, 30_000);
+});

@@ -212,7 +212,7 @@ test("machines that apply the same batches have the same state and outputs, also
     "9/42",
   ];
   for (const name of seen) expect([name, (answers.get(name) ?? 0) >= 10]).toEqual([name, true]);
-}, 30_000);
+});
 
 test("a machine that stops within batches and goes on has the same state and outputs as one that never stops", async () => {
   let stopCount = 0;
@@ -234,7 +234,7 @@ test("a machine that stops within batches and goes on has the same state and out
     { numRuns: 30, seed: 11 },
   );
   expect(stopCount).toBeGreaterThan(1_000);
-}, 30_000);
+});
 
 test("every request of a session is applied exactly once, in order, however often it is sent", async () => {
   const sends = fc.array(
@@ -279,4 +279,4 @@ test("every request of a session is applied exactly once, in order, however ofte
     }),
     { numRuns: 75, seed: 7 },
   );
-}, 30_000);
+});

@@ -49,7 +49,7 @@ async function isServed(cluster: ClusterProcesses): Promise<void> {
   await cluster.command(await cluster.leader(), "accounts/create-asset", { code: "USD", decimals: 2 });
 }
 
-test("a command that ends every node is skipped while they are stopped", { timeout: 600_000 }, async () => {
+test("a command that ends every node is skipped while they are stopped", async () => {
   const { cluster, leaderId, position } = await endedCluster(takesAllMemory);
   const wrong = await lockstep("skip", `${position - 1}`, "--data", cluster.directoryOf(leaderId));
   expect(wrong.stderr).toContain(`ended while it applied position ${position}, accounts.CreateAsset`);
@@ -62,24 +62,20 @@ test("a command that ends every node is skipped while they are stopped", { timeo
   await cluster.equalDigests();
 });
 
-test(
-  "nodes that are started again and again halt in front of it, and name it",
-  { timeout: 600_000 },
-  async () => {
-    const { cluster, position } = await endedCluster(isKilled);
-    const isHalted = async (): Promise<boolean> => {
-      const ended = [1, 2, 3].filter((nodeId) => !cluster.runningIds.includes(nodeId));
-      await cluster.startNodes(...ended).catch(() => {}); // Restarts them as a supervisor would.
-      const all = await Promise.all([1, 2, 3].map((nodeId) => cluster.status(nodeId)));
-      return all.every((status) => status?.halted?.includes(`lockstep skip ${position}`) === true);
-    };
-    await until(isHalted, "all nodes stand in front of the command", 300);
-    const named = new RegExp(
-      `2 processes .* ended while applying position ${position}: accounts\\.CreateAsset .*GREED`,
-    );
-    for (const nodeId of [1, 2, 3]) expect(cluster.outputOf(nodeId)).toMatch(named);
-    expect(await lockstep("skip", `${position}`, "--data", cluster.data)).toMatchObject({ code: 0 });
-    await isServed(cluster);
-    await cluster.equalDigests();
-  },
-);
+test("nodes that are started again and again halt in front of it, and name it", async () => {
+  const { cluster, position } = await endedCluster(isKilled);
+  const isHalted = async (): Promise<boolean> => {
+    const ended = [1, 2, 3].filter((nodeId) => !cluster.runningIds.includes(nodeId));
+    await cluster.startNodes(...ended).catch(() => {}); // Restarts them as a supervisor would.
+    const all = await Promise.all([1, 2, 3].map((nodeId) => cluster.status(nodeId)));
+    return all.every((status) => status?.halted?.includes(`lockstep skip ${position}`) === true);
+  };
+  await until(isHalted, "all nodes stand in front of the command", 300);
+  const named = new RegExp(
+    `2 processes .* ended while applying position ${position}: accounts\\.CreateAsset .*GREED`,
+  );
+  for (const nodeId of [1, 2, 3]) expect(cluster.outputOf(nodeId)).toMatch(named);
+  expect(await lockstep("skip", `${position}`, "--data", cluster.data)).toMatchObject({ code: 0 });
+  await isServed(cluster);
+  await cluster.equalDigests();
+});

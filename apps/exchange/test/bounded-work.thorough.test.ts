@@ -39,7 +39,7 @@ test("no request reads more rows in a turn when there are ten times the customer
   const queryCount = application.protocols.flatMap(({ contract }) => Object.keys(contract.queries)).length;
   expect(many.size).toBeGreaterThan(2 * queryCount);
   expect(growing.map(([path]) => path).sort()).toEqual(Object.keys(LIMITED).sort());
-}, 240_000);
+});
 
 test("the manual states each of those limits", () => {
   const lines = readFileSync(new URL("../../../docs/reference/limits.md", import.meta.url), "utf8").split(

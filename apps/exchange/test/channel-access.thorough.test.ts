@@ -14,7 +14,7 @@ let holders: Holder[];
 beforeAll(async () => {
   node = await EveryRoute.start();
   holders = await everyHolder(node);
-}, 300_000);
+});
 afterAll(() => node.stop());
 
 const readers: Rule = (holder) => has(holder, "read");
@@ -145,7 +145,6 @@ test("every channel has a rule here", () => {
 
 test.each(Object.keys(WAYS))(
   "through %s, every channel admits the credentials of its rule and of its snapshot, whatever the options",
-  { timeout: 300_000 },
   async (way) => {
     const openLink = WAYS[way]!();
     const channels = [...RULES.keys()];

@@ -41,7 +41,7 @@ beforeAll(async () => {
     await node.stop();
     await stopProcesses();
   };
-}, 120_000);
+});
 
 const idsOf = ({ customers }: Found): number[] => customers.map(({ accountId }) => accountId);
 

@@ -436,7 +436,7 @@ test("after their erasure, no answer and no file has a text that was entered abo
   expect(having(after, HERS)).toEqual([]);
   expect(having(after, /~pii:/).filter((url) => !/^\/v1\/past\/\d+$/.test(url))).toEqual([]);
   expect(filesWith(at.data, HERS)).toEqual([]);
-}, 240_000);
+});
 
 test("an erasure leaves other customers their data, also an address that was hers, and she can sign up again", async () => {
   const at = await venue();

@@ -13,7 +13,7 @@ let writes: DeclaredRoute[];
 beforeAll(async () => {
   node = await EveryRoute.start();
   writes = node.routes().filter(({ method }) => method !== "GET");
-}, 300_000);
+});
 afterAll(() => node.stop());
 
 const MARK = "hostile-input";

@@ -6,7 +6,7 @@ const JSON_BODY = { "content-type": "application/json" };
 const FORM_BODY = { "content-type": "application/x-www-form-urlencoded" };
 
 let node: EveryRoute;
-beforeAll(async () => void (node = await EveryRoute.start()), 300_000);
+beforeAll(async () => void (node = await EveryRoute.start()));
 afterAll(() => node.stop());
 
 async function ask(key: ApiKey, path: string, fields: object = {}): Promise<Record<string, unknown>> {

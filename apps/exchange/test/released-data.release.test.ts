@@ -10,7 +10,6 @@ afterEach(stopProcesses);
 
 test.for(["cd98dec", "0731baa", "dccc272", "067cce7", "ec17525", "bd98589", "fb84e06", "5d9f92d"])(
   "data that release %s stored open whole: logs, snapshots, captures, backups, and a cluster's directories",
-  { timeout: 900_000 },
   (release, context) => {
     // The data lie beside the checkout, with a script that tests a build on them.
     const script = externalData(`released/${release}/data/check.sh`);

@@ -12,7 +12,7 @@ let holders: Holder[];
 beforeAll(async () => {
   node = await EveryRoute.start();
   holders = await everyHolder(node);
-}, 300_000);
+});
 afterAll(() => node.stop());
 
 const everyone: Rule = () => true;
@@ -228,34 +228,30 @@ test("every route of Fastify's router declares its access, and has a rule here",
   expect(node.routes().map(nameOf).toSorted()).toEqual([...rules().keys()].toSorted());
 });
 
-test(
-  "every route admits the credentials of its rule, and refuses all others",
-  { timeout: 300_000 },
-  async () => {
-    const all = rules();
-    const wrong: string[] = [];
-    let cellCount = 0;
-    // Signing out ends the sessions, so it comes last.
-    for (const route of node
-      .routes()
-      .toSorted((one, other) => Number(one.method === "DELETE") - Number(other.method === "DELETE"))) {
-      const request = requestFor(route);
-      const sent = { ...request, headers: { ...request.headers, "x-forwarded-proto": "https" } };
-      const tries = holders.map(async (holder) => {
-        const { statusCode, body } = await node.send(holder.credential, sent);
-        const mustAdmit = all.get(nameOf(route))!(holder);
-        const isRefused = statusCode === 401 || statusCode === 403 || body.includes(WRONG_BINANCE_SIGNATURE);
-        if (mustAdmit === isRefused) {
-          wrong.push(`${nameOf(route)} with ${holder.name}: ${statusCode} ${body.slice(0, 200)}`);
-        }
-        cellCount++;
-      });
-      await Promise.all(tries);
-    }
-    console.log(`${node.routes().length} routes x ${holders.length} credentials = ${cellCount} cells`);
-    expect(wrong.slice(0, 30)).toEqual([]);
-  },
-);
+test("every route admits the credentials of its rule, and refuses all others", async () => {
+  const all = rules();
+  const wrong: string[] = [];
+  let cellCount = 0;
+  // Signing out ends the sessions, so it comes last.
+  for (const route of node
+    .routes()
+    .toSorted((one, other) => Number(one.method === "DELETE") - Number(other.method === "DELETE"))) {
+    const request = requestFor(route);
+    const sent = { ...request, headers: { ...request.headers, "x-forwarded-proto": "https" } };
+    const tries = holders.map(async (holder) => {
+      const { statusCode, body } = await node.send(holder.credential, sent);
+      const mustAdmit = all.get(nameOf(route))!(holder);
+      const isRefused = statusCode === 401 || statusCode === 403 || body.includes(WRONG_BINANCE_SIGNATURE);
+      if (mustAdmit === isRefused) {
+        wrong.push(`${nameOf(route)} with ${holder.name}: ${statusCode} ${body.slice(0, 200)}`);
+      }
+      cellCount++;
+    });
+    await Promise.all(tries);
+  }
+  console.log(`${node.routes().length} routes x ${holders.length} credentials = ${cellCount} cells`);
+  expect(wrong.slice(0, 30)).toEqual([]);
+});
 
 test("a HEAD request needs the credential of its GET route", async () => {
   const { statusCode } = await node.send({}, { method: "HEAD", path: "/staff/money" });

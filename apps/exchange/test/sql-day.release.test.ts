@@ -69,7 +69,6 @@ test.skipIf(postgresFolder() === undefined)(
     expect(await countOf(database, "fills")).toBeLessThan(lostFills);
     expect(await countOf(database, "lockstep_old.fills")).toBe(lostFills);
   },
-  300_000,
 );
 
 async function countOf(database: PostgresServer, rows: string): Promise<number> {

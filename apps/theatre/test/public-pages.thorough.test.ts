@@ -51,7 +51,7 @@ beforeAll(async () => {
       { category: 1, price: 0, priceName: "carer" },
     ],
   });
-}, 300_000);
+});
 afterEach(() => void vi.restoreAllMocks());
 afterAll(() => node.stop());
 

@@ -22,7 +22,7 @@ test("many random extensions meet every command that has hooks", () => {
     for (const name of playRandomExtensions(nth + 2, 300, options)) missing.delete(name);
   }
   expect([...missing]).toEqual([]);
-}, 900_000);
+});
 
 test.each([1, 2])(
   "real nodes with random extensions keep all invariants through faults (seed %i)",

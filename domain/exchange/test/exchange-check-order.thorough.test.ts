@@ -12,18 +12,14 @@ test.each([
   { where: "in many markets", draw: drawCommand, matchesMax: 2 },
   { where: "in a busy market", draw: drawBusyCommand, matchesMax: 4 },
   { where: "among own orders", draw: drawCrowded, matchesMax: 12 },
-])(
-  "check-order tells the reply that the order then gets, $where",
-  { timeout: 60_000 },
-  async ({ draw, matchesMax }) => {
-    const commands = fc.array(fc.nat(), { minLength: 1, maxLength: 400, size: "max" });
-    const property = fc.property(commands, (seeds) => {
-      const run = new OracleRun(coverage, 4, { matchesMax });
-      for (const seed of seeds) run.step(seed, draw);
-    });
-    await fc.assert(property, { numRuns: 13, seed: 20_261_226 });
-  },
-);
+])("check-order tells the reply that the order then gets, $where", async ({ draw, matchesMax }) => {
+  const commands = fc.array(fc.nat(), { minLength: 1, maxLength: 400, size: "max" });
+  const property = fc.property(commands, (seeds) => {
+    const run = new OracleRun(coverage, 4, { matchesMax });
+    for (const seed of seeds) run.step(seed, draw);
+  });
+  await fc.assert(property, { numRuns: 13, seed: 20_261_226 });
+});
 
 test("the checked orders cover all kinds", () => {
   const kinds = {

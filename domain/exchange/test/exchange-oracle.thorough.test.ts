@@ -24,7 +24,6 @@ test.each([
   { version: 2, where: "in many markets", numRuns: 10, draw: drawCommand },
 ])(
   "version $version of the exchange does what the naive one does $where, command by command",
-  { timeout: 600_000 },
   async ({ draw, numRuns, version }) => {
     await fc.assert(
       fc.property(fc.array(fc.nat(), { minLength: 1, maxLength: 450, size: "max" }), (seeds) => {

@@ -122,36 +122,32 @@ const cases = ["cash", "card", "account"].flatMap((method) =>
   Object.keys(SHOW_STATES).map((state) => [method, state]),
 );
 
-test.each(cases)(
-  "a ticket paid by %s keeps rules and figures when its show is %s",
-  (method, state) => {
-    for (const [first, prepare] of Object.entries(ACTIONS)) {
-      for (const [second, act] of Object.entries(ACTIONS)) {
-        const evening = new Evening(method);
-        expect([...CHANGES, "RefundMade", "TicketScanned", ""]).toContain(prepare(evening));
-        SHOW_STATES[state](evening, evening.ticket.showId);
-        const isFinal = state === "cancelled" || !evening.ticket.isValid || first === "check-in";
-        const isChanged = CHANGES.includes(act(evening)) && OF_THE_HOLDER.includes(second);
-        expect(isFinal && isChanged, `${second} after ${first}`).toBe(false);
+test.each(cases)("a ticket paid by %s keeps rules and figures when its show is %s", (method, state) => {
+  for (const [first, prepare] of Object.entries(ACTIONS)) {
+    for (const [second, act] of Object.entries(ACTIONS)) {
+      const evening = new Evening(method);
+      expect([...CHANGES, "RefundMade", "TicketScanned", ""]).toContain(prepare(evening));
+      SHOW_STATES[state](evening, evening.ticket.showId);
+      const isFinal = state === "cancelled" || !evening.ticket.isValid || first === "check-in";
+      const isChanged = CHANGES.includes(act(evening)) && OF_THE_HOLDER.includes(second);
+      expect(isFinal && isChanged, `${second} after ${first}`).toBe(false);
 
-        if (evening.ticket.keptAmount > 0) continue; // The venue keeps the fees of a returned ticket.
-        for (const showId of SHOW_IDS) evening.send("CancelShow", { showId });
-        for (const ticketId of [1, 2]) evening.send("ReturnTickets", { tickets: [{ ticketId }] }, clerk);
-        // A seller that has not paid by her own card gets the price on her account, so the first payment stays in its method.
-        const isResold = [first, second].includes("resale");
-        for (const report of evening.reports()) {
-          const byMethod = isResold ? [] : [report.cashAmount, report.cardAmount];
-          const figures = [
-            report.paidAmount,
-            report.feeAmount,
-            report.cashDeficitAmount,
-            report.cardDeficitAmount,
-            ...byMethod,
-          ];
-          expect(figures.filter(Boolean), `${second} after ${first}`).toEqual([]);
-        }
+      if (evening.ticket.keptAmount > 0) continue; // The venue keeps the fees of a returned ticket.
+      for (const showId of SHOW_IDS) evening.send("CancelShow", { showId });
+      for (const ticketId of [1, 2]) evening.send("ReturnTickets", { tickets: [{ ticketId }] }, clerk);
+      // A seller that has not paid by her own card gets the price on her account, so the first payment stays in its method.
+      const isResold = [first, second].includes("resale");
+      for (const report of evening.reports()) {
+        const byMethod = isResold ? [] : [report.cashAmount, report.cardAmount];
+        const figures = [
+          report.paidAmount,
+          report.feeAmount,
+          report.cashDeficitAmount,
+          report.cardDeficitAmount,
+          ...byMethod,
+        ];
+        expect(figures.filter(Boolean), `${second} after ${first}`).toEqual([]);
       }
     }
-  },
-  120_000,
-);
+  }
+});

@@ -187,7 +187,7 @@ function build(sections: RandomSeat[][][]): { show: Show; naive: NaiveHall } {
   return { show, naive };
 }
 
-test("the best seats are those that an exhaustive search finds", { timeout: 60_000 }, async () => {
+test("the best seats are those that an exhaustive search finds", async () => {
   const counts = { oneRow: 0, singleLeft: 0, divided: 0, none: 0 };
   const wishArbitrary = fc.record({
     count: fc.integer({ min: 1, max: 12 }),
@@ -220,7 +220,7 @@ test("the best seats are those that an exhaustive search finds", { timeout: 60_0
   expect(Math.min(...Object.values(counts))).toBeGreaterThan(20);
 });
 
-test("a pick is rejected exactly if it leaves an avoidable single seat", { timeout: 60_000 }, async () => {
+test("a pick is rejected exactly if it leaves an avoidable single seat", async () => {
   const counts = { rejected: 0, allowed: 0 };
   await fc.assert(
     fc.property(hallArbitrary, fc.array(fc.nat(200), { minLength: 1, maxLength: 6 }), (sections, wanted) => {

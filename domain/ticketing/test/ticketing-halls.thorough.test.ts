@@ -253,7 +253,7 @@ function cpuSeconds(): number {
   return (user + system) / 1e6;
 }
 
-describe("an arena of 60,000 seats", { timeout: 60_000 }, () => {
+describe("an arena of 60,000 seats", () => {
   test("handles far more than 3,000 holds of best seats a second, until it is sold out", () => {
     const bare = openArena();
     const buffer = new MessageBuffer();

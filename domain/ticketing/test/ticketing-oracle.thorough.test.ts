@@ -258,7 +258,7 @@ function statesOf(host: BoxOfficeHost, showId: number): number[] {
   });
 }
 
-test("random commands follow the rules, and every rejection occurs", { timeout: 300_000 }, async () => {
+test("random commands follow the rules, and every rejection occurs", async () => {
   const counts = new Map<string, number>();
   const count = (name: string): void => void counts.set(name, (counts.get(name) ?? 0) + 1);
   let steps = 0;

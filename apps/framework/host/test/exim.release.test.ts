@@ -112,17 +112,13 @@ test("a quota that Exim reports with 451 is a sending limit", async () => {
   });
 });
 
-test(
-  "an email does not wait for a connection that has died while it was idle",
-  { timeout: 60_000 },
-  async () => {
-    const router = await ForgetfulRouter.start(port);
-    onTestFinished(() => router.close());
-    const mailer = open({ at: router.port });
-    await mailer.send(HELLO);
-    router.forget();
-    await pause(1.5);
-    await mailer.send({ ...HELLO, id: "after-the-loss" });
-    expect(queued("after-the-loss")).toContain("Subject: Hello");
-  },
-);
+test("an email does not wait for a connection that has died while it was idle", async () => {
+  const router = await ForgetfulRouter.start(port);
+  onTestFinished(() => router.close());
+  const mailer = open({ at: router.port });
+  await mailer.send(HELLO);
+  router.forget();
+  await pause(1.5);
+  await mailer.send({ ...HELLO, id: "after-the-loss" });
+  expect(queued("after-the-loss")).toContain("Subject: Hello");
+});

@@ -42,17 +42,13 @@ test.concurrent.each([
   ["process.exit(0)", 0],
   ["process.exit(1)", 1],
   ["throw new Error()", 1],
-])("%s ends a process whose history is in a transaction", { timeout: 60_000 }, async (ending, code) => {
+])("%s ends a process whose history is in a transaction", async (ending, code) => {
   expect(await endInTransaction(ending, 500)).toMatchObject({ code });
 });
 
-test.concurrent(
-  "a process whose history never leaves its transaction kills itself",
-  { timeout: 60_000 },
-  async () => {
-    expect(await endInTransaction("process.exit(0)", Infinity)).toMatchObject({
-      code: null,
-      stderr: "Forced exit: a thread did not pause within 10 seconds.\n",
-    });
-  },
-);
+test.concurrent("a process whose history never leaves its transaction kills itself", async () => {
+  expect(await endInTransaction("process.exit(0)", Infinity)).toMatchObject({
+    code: null,
+    stderr: "Forced exit: a thread did not pause within 10 seconds.\n",
+  });
+});

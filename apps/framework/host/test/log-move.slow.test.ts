@@ -25,7 +25,7 @@ async function loseAfter(address: string, lastIndex: number): Promise<void> {
   await Promise.all([before.log.close(), after.log.close()]);
 }
 
-describe.skipIf(natsMissing !== undefined)("a cluster", { timeout: 300_000 }, () => {
+describe.skipIf(natsMissing !== undefined)("a cluster", () => {
   test("in one data directory goes to NATS and back with its own options, and cannot return to a place that it has left", async () => {
     const { address } = await NatsServers.start(1);
     const machines = await MovingMachines.start({

@@ -294,7 +294,7 @@ it("a node that has lost its keyring says so, and takes an older copy without it
   cpSync(copy, join(directory, "keyring"), { recursive: true });
   await expect.poll(() => members()).toMatchObject([{ name: "" }, { name: ben.name }]);
   expect(keyIn(directory, 1)).toBeUndefined();
-}, 20_000);
+});
 
 const person = (nth: number, fees = 1) => ({
   fees,
@@ -401,7 +401,6 @@ it.each([
     });
     expect(await (await restored(await backup())).members()).toMatchObject(expected);
   },
-  30_000,
 );
 
 it("a snapshot has the uses of the keys", async () => {

@@ -33,7 +33,7 @@ test("every feature of the application, and every example extension, has a simul
   );
 });
 
-test("on one cluster, all users and operators come to see what they must", { timeout: 900_000 }, async () => {
+test("on one cluster, all users and operators come to see what they must", async () => {
   const [runner, totals] = [new SeedRunner(), new Totals(actors)];
   onTestFinished(() => runner.close());
   for (let seed = 1; seed <= LAST_SEED && totals.unseen(0).length > 0; seed += 2) {

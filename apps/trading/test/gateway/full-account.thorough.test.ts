@@ -12,7 +12,7 @@ beforeAll(async () => {
   exchange = await startExchangeInMemory(8, [], withNotes);
   options = { urls: [await exchange.gateway.listen({ host: "127.0.0.1", port: 0 })], key: DEVELOPMENT_KEY };
   await fillAccount((path, body) => exchange.gateway.app.cluster.send(OPERATOR, path, body));
-}, 120_000);
+});
 afterAll(() => exchange.gateway.close());
 
 function expectAll(orders: readonly object[]): void {

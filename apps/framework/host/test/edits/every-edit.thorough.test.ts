@@ -50,7 +50,7 @@ test("every member of a declaration has a row of edits", () => {
   expect([...edited, ...NO_KIND].sort()).toEqual([...EXTENSION_MEMBERS, "hooks"].sort());
 });
 
-test("every edit is held back until its activation, or refused by name", { timeout: 600_000 }, async () => {
+test("every edit is held back until its activation, or refused by name", async () => {
   const module = pathToFileURL(join(makeDirectory(), "club.js")).href;
   keepNumbers(build(club(), module), false);
   const released = build(club(), module);

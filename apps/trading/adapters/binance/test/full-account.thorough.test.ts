@@ -19,4 +19,4 @@ test("a bot lists and cancels all orders that it may have, without a query for e
 
   const { body: cancelled } = await client.signed(ALICE, "DELETE openOrders", { symbol: "BIGUSD" });
   expect(cancelled.length).toBe(OPEN_ORDERS_MAX);
-}, 120_000);
+});

@@ -51,5 +51,5 @@ describe.each([
     const reset = await connected(exchange[first], "UPGRADED", [...alice, [Tag.ResetSeqNumFlag, "Y"]]);
     reset.send("F", change("after-reset", "order-2"));
     expect(shown(await reset.expect("8"), "ClOrdID", "ExecType", "CumQty")).toBe("after-reset 4 0.01");
-  }, 30_000);
+  });
 });

@@ -169,5 +169,4 @@ test.each([1, 2, 3])(
     expect(fills.length).toBeGreaterThan(5);
     for (const accountId of [2, 3]) await both("exchange/cancel-all-orders", { accountId });
   },
-  60_000,
 );

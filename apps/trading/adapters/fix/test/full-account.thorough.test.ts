@@ -16,4 +16,4 @@ test("an account with all the orders that it may have logs on, and gets the stat
   let report = await client.expect("8");
   while (report.get(Tag.LastRptRequested) !== "Y") report = await client.expect("8");
   expect(shown(report, "TotNumReports")).toBe(`${OPEN_ORDERS_MAX}`);
-}, 120_000);
+});

@@ -79,7 +79,7 @@ test("another gateway resends 1,200 reports as they were, although the log has g
   ]);
   await until(() => reportsOf(again).length > sent.length);
   expect(contentOf(reportsOf(again).at(-1)!)).toBe(contentOf(fill));
-}, 30_000);
+});
 
 test("a resend of events that the cluster has lost is a gap fill, and the session goes on", async () => {
   const client = await connected(exchange.acceptor, "FORGOTTEN", alice);
