@@ -102,7 +102,12 @@ export async function measureLimits(options: LimitsOptions, bench: Bench): Promi
   // Clients would wait for a node that has crashed. One that is stopped exits with 0.
   const watchNode = (): void =>
     void cluster.programOf(1).ended.then(({ code }) => (code === 0 ? undefined : trial.interrupt()));
-  const startNode = (): Promise<void> => cluster.startNodes(1).then(watchNode);
+  const startNode = async (): Promise<void> => {
+    await cluster.startNodes(1);
+    watchNode();
+    // Its first turn, which decrypts the owners of all keys, is part of the start.
+    await client.query("accounts.account", { accountId: 1 });
+  };
   watchNode();
   // A node that ends during the fill, or at its start, would do so again.
   let mayRestart = false;
