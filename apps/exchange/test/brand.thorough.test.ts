@@ -21,7 +21,7 @@ import { application } from "../application.ts";
 const NAME = "Acme </title><i>$& Co";
 const ESCAPED = /Acme (&lt;|&#60;)\/title(&gt;|&#62;).{4,6}i.{4,6}\$(&amp;|&#38;) Co/;
 /** The word itself; `X-Lockstep-Key`, `LockstepClient` and the command `lockstep` are released names. */
-const OUR_NAME = /.{0,40}(?<!X-)\bLockstep\b(?!-).{0,40}/g;
+const OUR_NAME = /(?<!X-)\bLockstep\b(?!-).{0,60}/g;
 /** They are about Lockstep. */
 const OUR_PAGES = /^\/(manual|licenses)/;
 const headers = { "x-lockstep-key": "dev", accept: "text/html" };

@@ -2,6 +2,7 @@ import { QuestionKind } from "@lockstep/domain/ticketing/ticketing-messages";
 import type { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
 import type { Feature } from "@lockstep/host/features";
 import type { Caller } from "@lockstep/test-kit/step";
+import type { ScenarioOptions } from "@lockstep/test-kit/test-kit";
 import { ann, inTheatre, operator, type Scenario } from "./extended-office.ts";
 
 export const HOUR_US = 3_600_000_000;
@@ -129,6 +130,11 @@ type Outcome = ReturnType<Scenario["when"]>;
 export function atConference(
   body: (conference: Conference, scenario: Scenario) => void,
   extensions: readonly Feature[] = [],
+  options: ScenarioOptions = {},
 ): void {
-  inTheatre(extensions, (scenario, ticketing) => body(new Conference(scenario, ticketing), scenario));
+  inTheatre(
+    extensions,
+    (scenario, ticketing) => body(new Conference(scenario, ticketing), scenario),
+    options,
+  );
 }
