@@ -15,10 +15,11 @@ const coverage = new CoverageCount();
  * answers must agree (see `OracleRun`), and all invariants must hold. A failing sequence shrinks by commands.
  */
 test.each([
-  { version: 7, where: "in many markets", numRuns: 40, draw: drawCommand },
-  { version: 7, where: "in a busy one", numRuns: 15, draw: drawBusyCommand },
-  { version: 7, where: "in sweeps", numRuns: 10, draw: drawSweeps },
-  { version: 5, where: "in many markets", numRuns: 30, draw: drawCommand },
+  { version: exchangeContract.version, where: "in many markets", numRuns: 40, draw: drawCommand },
+  { version: exchangeContract.version, where: "in a busy one", numRuns: 15, draw: drawBusyCommand },
+  { version: exchangeContract.version, where: "in sweeps", numRuns: 10, draw: drawSweeps },
+  { version: 7, where: "in many markets", numRuns: 10, draw: drawCommand },
+  { version: 5, where: "in many markets", numRuns: 20, draw: drawCommand },
   { version: 3, where: "in many markets", numRuns: 10, draw: drawCommand },
   { version: 4, where: "in a busy one", numRuns: 10, draw: drawBusyCommand },
   { version: 2, where: "in many markets", numRuns: 10, draw: drawCommand },
