@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, rmSync, statfsSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { mutateModules } from "./mutation.ts";
+import { addSwitchedMutants, mutateModules, switchMutant } from "./mutation.ts";
 import { installRuntime } from "./runtime/install.ts";
 import type { SystemScenario } from "./scenario.ts";
 import type { ProcessSetup, SystemOutcome, SystemRequest } from "./seed-runner.ts";
@@ -9,8 +9,9 @@ import { World } from "./world.ts";
 
 /* Runs seeds for a SeedRunner, one at a time. It is a process of its own, because it replaces much of Node. */
 
-const { edits, applicationUrl } = JSON.parse(process.argv[2]!) as ProcessSetup;
+const { edits, switched, applicationUrl } = JSON.parse(process.argv[2]!) as ProcessSetup;
 if (edits.length > 0) mutateModules(edits);
+if (switched !== undefined) addSwitchedMutants(switched);
 installRuntime();
 const { runWorkersInline } = await import("./inline-workers.ts");
 runWorkersInline();
@@ -28,6 +29,7 @@ async function run(request: SystemRequest): Promise<SystemOutcome> {
   const scenario: SystemScenario = scenarios.find(({ name }) => name === request.scenario)!;
   const directory = mkdtempSync(join(scratch, "lockstep-system-"));
   process.env["TMPDIR"] = directory; // A run may end before a tool has removed its files.
+  switchMutant(request.mutant);
   const before = process.cpuUsage();
   const world = new World(request.seed, directory, request.isVerbose === true ? console.log : undefined);
   await world.play((same) => scenario.play(same));

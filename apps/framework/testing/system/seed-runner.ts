@@ -9,6 +9,8 @@ const RESIDENT_BYTES_MAX = 2 ** 31;
 
 export interface ProcessSetup {
   readonly edits: readonly SourceEdit[];
+  /** Edits of the mutants among which each request chooses. */
+  readonly switched?: readonly (readonly SourceEdit[])[];
   /** Module of a project's own application; undefined for the products of this repository. */
   readonly applicationUrl?: string | undefined;
 }
@@ -16,6 +18,8 @@ export interface ProcessSetup {
 export interface SystemRequest {
   readonly seed: number;
   readonly scenario: string;
+  /** Index in the setup's `switched`. */
+  readonly mutant?: number;
   /** Prints every note. */
   readonly isVerbose?: boolean | undefined;
 }

@@ -110,16 +110,19 @@ async function runSeeds(
 }
 
 /** Each mutant needs a seed that breaks its invariant, and that is clean without the mutant. */
-async function runMutants(waiting: SystemMutant[], threads: number, say: Say): Promise<Verdict> {
+async function runMutants(mutants: readonly SystemMutant[], threads: number, say: Say): Promise<Verdict> {
   let verdict: Verdict = Verdict.Clean;
   // Many mutants share their seed, and a warm process runs one in a fraction of a new one's time.
   const unbrokenRuns = new Map<string, Promise<SystemOutcome>>();
+  const waiting = mutants.entries();
   await inParallel(threads, async () => {
     const right = new SeedRunner();
+    const switched = new SeedRunner({ edits: [], switched: mutants.map(({ edits }) => edits) });
     try {
-      for (let mutant = waiting.shift(); mutant !== undefined; mutant = waiting.shift()) {
-        const { name, scenario, invariant } = mutant;
-        const seed = await seedThatFinds(mutant);
+      for (const [at, mutant] of waiting) {
+        const { name, scenario, invariant, foundBy = 1 } = mutant;
+        const first = await switched.run({ seed: foundBy, scenario, mutant: at });
+        const seed = first.violation?.invariant === invariant ? foundBy : await seedThatFinds(mutant);
         if (seed === undefined) {
           say(`NOT FOUND in ${MUTANT_SEEDS_MAX} seeds: ${name}`);
           verdict = Verdict.Correctness;
@@ -135,12 +138,13 @@ async function runMutants(waiting: SystemMutant[], threads: number, say: Say): P
         }
       }
     } finally {
-      right.close();
+      for (const runner of [right, switched]) runner.close();
     }
   });
   return verdict;
 }
 
+/** Searches in a process of its own, where every edit has its effect. */
 async function seedThatFinds(mutant: SystemMutant): Promise<number | undefined> {
   const { scenario, invariant, edits, foundBy = 1 } = mutant;
   const broken = new SeedRunner({ edits });

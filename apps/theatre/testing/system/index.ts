@@ -24,7 +24,7 @@ export const system: SystemSimulation = {
     {
       name: "a reservation that expires without an email",
       scenario: "invoices",
-      foundBy: 1,
+      foundBy: 2,
       invariant: "every guest is told",
       edits: [
         {
@@ -77,7 +77,6 @@ export const system: SystemSimulation = {
     {
       name: "emails to one slow address that take all connections",
       scenario: "theatre",
-      foundBy: 18,
       invariant: "one bad item delays nothing else",
       edits: [{ module: "/emails/email-effects.js", from: "sending.set(address, sent);", to: "" }],
     },

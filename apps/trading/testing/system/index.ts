@@ -90,7 +90,7 @@ export const system: SystemSimulation = {
     {
       name: "a follower that trusts its own state for a symbol",
       scenario: "listings",
-      foundBy: 2,
+      foundBy: 3,
       invariant: "every node knows what was created",
       edits: [
         {
@@ -133,7 +133,7 @@ export const system: SystemSimulation = {
     {
       name: "a follower that calls a new key unknown",
       scenario: "views",
-      foundBy: 2,
+      foundBy: 11,
       invariant: "no assertion breaks",
       edits: [{ module: "/access/access-keys.js", from: "return ask(LINEARIZABLE);", to: "throw error;" }],
     },

@@ -33,7 +33,13 @@ export const operators: SystemSimulation = {
       name: "a node that is good although its history's thread is dead",
       scenario: "monitor",
       invariant: GOOD,
-      edits: [{ module: "/history/event-thread.js", from: "get problem() {", to: "get problem() { return;" }],
+      edits: [
+        {
+          module: "/history/event-thread.js",
+          from: "const isOnProbation",
+          to: "return; const isOnProbation",
+        },
+      ],
     },
     {
       name: "a backup that takes any cluster with its id for its own",

@@ -136,7 +136,7 @@ export const effectsSimulation: SystemSimulation = {
     },
     {
       name: "an effect whose idempotencyKeyOf ends the leader",
-      foundBy: 2,
+      foundBy: 4,
       scenario: "effects",
       invariant: "no process ends by itself",
       edits: [

@@ -25,7 +25,7 @@ export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [
   {
     name: "a client that takes the refusal of a repeat for the outcome",
     scenario: "clients",
-    foundBy: 11,
+    foundBy: 12,
     invariant: "what is refused is never applied",
     edits: [
       {
@@ -38,7 +38,7 @@ export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [
   {
     name: "an HTTP client that takes the refusal of a repeat for the outcome",
     scenario: "clients",
-    foundBy: 3,
+    foundBy: 5,
     invariant: "what is refused is never applied",
     edits: [{ module: "/requests/http-client.js", from: "leavesDoubt(reason.code)", to: "false" }],
   },
