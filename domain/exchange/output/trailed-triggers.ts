@@ -27,7 +27,8 @@ export class TrailedTriggers {
   /** Call it when `WHOLE_TERMS` is activated: until then, triggers have moved without an event. */
   noteAll(context: Context): void {
     for (const market of this.trading.markets.all()) {
-      if (market.triggers !== undefined) this.note(market, context);
+      // Only a node that has not loaded a snapshot since still has the triggers of a market without waiting orders.
+      if (market.triggers?.trailingOrders().length) this.note(market, context);
     }
   }
 
