@@ -15,7 +15,9 @@ import { plainDataMigration } from "./legacy/plain-data-migration.ts";
 /** Routes of the ticket office, beside those of its contracts and its public site. */
 export const plugins: readonly GatewayPlugin[] = [
   payments,
+  // @before ticketing 4
   plainDataMigration,
+  // @before ticketing 9
   invoiceRetention,
   letterheadEffect,
   ticketRoutes,

@@ -122,6 +122,17 @@ describe("layers", () => {
     expect(listed.length).toBeLessThanOrEqual(26);
   });
 
+  test("one file adds legacy/ to a product's service, and its rules import none of it", () => {
+    const services = Object.values(products).flatMap((product) => product.services);
+    const strays = services.flatMap(({ folder, legacyUser }) =>
+      dependencies.filter(
+        ({ from, to }) =>
+          isInside(to, `${folder}/legacy`) && !isInside(from, `${folder}/legacy`) && from !== legacyUser,
+      ),
+    );
+    expect(strays).toEqual([]);
+  });
+
   test("no files import each other in a cycle, other than for types", () => {
     expect(cyclesOf(dependencies)).toEqual([]);
   });

@@ -16,7 +16,6 @@ import {
   readExchange,
   writeExchange,
 } from "./exchange-snapshot.ts";
-import { noteClosingTimes, noteOlderPrices } from "./legacy/old-state.ts";
 import type { Market } from "./markets/market.ts";
 import { mayCollectFees } from "./commands/fee-accounts.ts";
 import { MarketCalendar } from "./commands/market-calendar.ts";
@@ -130,11 +129,13 @@ export class Exchange implements Lifecycle {
   }
 
   onVersionActivated(context: Context): void {
-    if (context.version === STANDING_PRICE) noteOlderPrices(this.trading);
-    if (context.version === NAMED_ORDERS) this.trading.orders.namedSinceUs = context.now;
-    if (context.version === WHOLE_TERMS) this.trading.trails.noteAll(context);
+    const { legacy, orders, trails } = this.trading;
+    if (context.version === STANDING_PRICE) legacy.noteOlderPrices(this.trading);
+    if (context.version >= NAMED_ORDERS) orders.namedSinceUs ||= context.now;
+    // @before exchange 9
+    if (context.version === WHOLE_TERMS) trails.noteAll(context);
     if (context.version !== 2) return;
-    noteClosingTimes(this.trading, context.now);
+    legacy.noteClosingTimes(this.trading, context.now);
     // This version introduced the event, which the older markets lack.
     for (const market of this.trading.markets.all()) this.publishMarket(market, context);
   }

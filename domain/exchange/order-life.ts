@@ -126,8 +126,8 @@ export interface StatedEvent {
 }
 
 /**
- * Returns the state of an order after an event, from that event alone. From version 7 of the exchange on it is complete, except
- * after the bust of a fill whose order is closed and forgotten. Before, the acceptance or amendment of a waiting order reads as open.
+ * Returns the state of an order after an event, from that event alone. It is complete, except after the bust of a fill whose order
+ * is closed and forgotten. Before version 7, the acceptance or amendment of a waiting order reads as open.
  */
 export function stateAfter({ event, body }: StatedEvent): OrderProgress {
   const { executedLots, quantityLots = 0, remainingLots, status } = body;

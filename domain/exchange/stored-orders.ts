@@ -2,13 +2,12 @@
 import { invariant } from "../contract/values/invariant.ts";
 import type { StateReader, StateWriter } from "../contract/context.ts";
 import { wants } from "../contract/services/state/stored-state.ts";
-import { NAMED_ORDERS, WHOLE_REPLIES } from "./exchange-versions.ts";
+import { NAMED_ORDERS, WHOLE_REPLIES, WIDER_STATE } from "./exchange-versions.ts";
 import { isShown } from "./markets/shown-book.ts";
 import { triggersOf } from "./markets/triggers.ts";
 import type { ClosedRecords } from "./orders/closed-records.ts";
 import { inRow, type OrderFields } from "./orders/order-fields.ts";
 import { rowNames } from "./orders/order-record.ts";
-import { orderReaderOf, orderWriterOf } from "./legacy/old-state.ts";
 import type { OrderPool } from "./orders/order-pool.ts";
 import { terms } from "./orders/order-terms.ts";
 import { bySequence } from "./orders/sequence-order.ts";
@@ -17,12 +16,12 @@ import type { Trading } from "./trading/trading.ts";
 
 /** Writes a single order. */
 export function writeOrderById(
-  { orders: { pool, closed } }: Trading,
+  { orders: { pool, closed }, legacy }: Trading,
   orderId: number,
   to: StateWriter,
   version: number,
 ): void {
-  const writer = orderWriterOf(version, to);
+  const writer = version < WIDER_STATE ? legacy.orderWriterOf(to) : to;
   const slot = pool.find(orderId);
   if (slot !== 0) return writeOrder(pool, slot, writer, version);
   const { records } = closed;
@@ -31,9 +30,13 @@ export function writeOrderById(
 }
 
 /** Writes open and remembered orders, merged by sequence, and the free ids. */
-export function writeOrders({ orders: { closed, pool } }: Trading, to: StateWriter, version: number): void {
+export function writeOrders(
+  { orders: { closed, pool }, legacy }: Trading,
+  to: StateWriter,
+  version: number,
+): void {
   if (to.only !== undefined && to.only.kind !== "freeOrder") return; // The reader looks for another kind.
-  const writer = orderWriterOf(version, to);
+  const writer = version < WIDER_STATE ? legacy.orderWriterOf(to) : to;
   const { records } = closed;
   const slots = bySequence(pool, pool.all());
   let at = 0;
@@ -117,7 +120,7 @@ function readRequest(fields: OrderFields, slot: number, reader: StateReader): vo
  */
 export function readOrders(trading: Trading, from: StateReader, version: number): void {
   const { closed, pool } = trading.orders;
-  const reader = orderReaderOf(version, from);
+  const reader = version < WIDER_STATE ? trading.legacy.orderReaderOf(from) : from;
   const open = new Int32Array(pool.unusedSlot);
   let openCount = 0;
   for (let key = reader.entity("order"); key !== undefined; key = reader.entity("order")) {

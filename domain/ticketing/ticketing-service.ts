@@ -3,8 +3,7 @@ import type { ArrayCopier, Bound, Context, StateReader, StateWriter } from "../c
 import type { Lifecycle } from "../contract/service.ts";
 import { StoredState } from "../contract/services/state/stored-state.ts";
 import type { EnteredText, TextHandling } from "../contract/values/personal.ts";
-import { journalParts } from "./bank/journal-book.ts";
-import { bankParts } from "./legacy/transfer-book.ts";
+import { journalParts, layoutsPart } from "./bank/journal-book.ts";
 import { Catalogue } from "./halls/catalogue.ts";
 import { emailParts } from "./emails/email-book.ts";
 import { numberAfterRestore } from "./office/restored-numbers.ts";
@@ -19,7 +18,6 @@ import { violations } from "./ticketing-invariants.ts";
 import { type TicketingLimits, ticketingLimits } from "./ticketing-limits.ts";
 import type { Decoder } from "./ticketing-messages.ts";
 import { ticketingState } from "./ticketing-snapshot.ts";
-import { takeOverOpenWork } from "./legacy/activations.ts";
 import { type Handlers, handlersOf, Office } from "./office/office.ts";
 import { Extensions } from "../contract/services/extensions/extensions.ts";
 import { extensionParts } from "./extensions/extension-records.ts";
@@ -27,42 +25,49 @@ import { orderParts } from "./orders/order-book.ts";
 import { keyLinksPart } from "./customers/key-links.ts";
 import { keyOfBuyer, orderKeysParts } from "./customers/order-keys.ts";
 import { retainedInvoicesPart } from "./customers/retained-invoices.ts";
-import { depositsPart } from "./legacy/stored-deposits.ts";
 import { refundAccountsPart } from "./ledger/refund-accounts.ts";
 import { settingsParts } from "./site/venue-settings.ts";
 import { ledgerParts } from "./ledger/ledger-book.ts";
 import { refundFilesPart } from "./ledger/refund-files.ts";
 import { letterheadsPart } from "./documents/document-issuer.ts";
 import { answerParts, keyOfAttendee } from "./attendees/answer-book.ts";
+import { GUARDED_ERASURES } from "./ticketing-versions.ts";
 
-const wholeState = new StoredState<TicketingState>([
-  ticketingState,
-  ...emailParts,
-  ...siteParts,
-  ...extensionParts,
-  reversalsPart,
-  ...orderParts,
-  keyLinksPart,
-  ...bankParts,
-  depositsPart,
-  refundAccountsPart,
-  ...settingsParts,
-  letterheadsPart,
-  ...ledgerParts,
-  refundFilesPart,
-  ...journalParts,
-  ...orderKeysParts,
-  pastChargesPart,
-  arrearsPart,
-  retainedInvoicesPart,
-  ...answerParts,
-]);
+const stateOf = ({ legacy }: Office): StoredState<TicketingState> =>
+  new StoredState([
+    ticketingState,
+    ...emailParts,
+    ...siteParts,
+    ...extensionParts,
+    reversalsPart,
+    ...orderParts,
+    keyLinksPart,
+    // @before ticketing 6
+    ...legacy.transferParts,
+    layoutsPart,
+    // @before ticketing 6
+    legacy.expectedPart,
+    // @before ticketing 6
+    legacy.depositsPart,
+    refundAccountsPart,
+    ...settingsParts,
+    letterheadsPart,
+    ...ledgerParts,
+    refundFilesPart,
+    ...journalParts,
+    ...orderKeysParts,
+    pastChargesPart,
+    arrearsPart,
+    retainedInvoicesPart,
+    ...answerParts,
+  ]);
 
 /** The ticketing service: the lifecycle of the `Office`, and the commands that involve several of its handlers. */
 export class Ticketing implements Lifecycle {
   readonly catalogue: Catalogue;
   readonly office: Office;
   readonly handledBy: readonly Handlers[];
+  private readonly state: StoredState<TicketingState>;
 
   /** @param accounts accounts that pay for the tickets */
   constructor(
@@ -73,6 +78,7 @@ export class Ticketing implements Lifecycle {
     this.catalogue = new Catalogue(accounts, limits);
     this.office = new Office(this.catalogue, accounts, extensions);
     this.handledBy = handlersOf(this.office);
+    this.state = stateOf(this.office);
     extensions.forkHandlers.set("theatre", this.office.fork);
   }
 
@@ -134,7 +140,13 @@ export class Ticketing implements Lifecycle {
   }
 
   onVersionActivated(context: Context): void {
-    takeOverOpenWork(this.office, context);
+    const { legacy, orders, payments, orderKeys } = this.office;
+    // @before ticketing 9
+    if (context.version <= GUARDED_ERASURES) legacy.takeOverOpenWork(this.office, context);
+    // Without an order or invoice so far, no archived one shares a key. The first noted key is too high a bound: a rejected
+    // command may have made a lookup key before it.
+    const isNew = orders.lastId === 0 && payments.lastPaymentId === 0;
+    if (context.version >= GUARDED_ERASURES && isNew) orderKeys.firstNumber = 1;
   }
 
   onRestored(context: Context): void {
@@ -142,19 +154,19 @@ export class Ticketing implements Lifecycle {
   }
 
   takeSnapshot(writer: StateWriter, version: number): void {
-    wholeState.write(this, writer, version);
+    this.state.write(this, writer, version);
   }
 
   loadSnapshot(reader: StateReader, version: number): void {
-    wholeState.read(this, reader, version);
+    this.state.read(this, reader, version);
   }
 
   copyState(copy: ArrayCopier): readonly unknown[] {
-    return wholeState.copy(this, copy);
+    return this.state.copy(this, copy);
   }
 
   adoptState(copied: readonly unknown[]): void {
-    wholeState.adopt(this, copied);
+    this.state.adopt(this, copied);
   }
 
   /** Lists seats, holds and tickets that are oversold, orphaned or counted wrongly. Cold. */

@@ -221,6 +221,26 @@ export const layers: readonly Layer[] = [
   },
 ];
 
+/** A service whose earlier versions `keep` folds away in a new fork. */
+export interface VersionedService {
+  readonly name: string;
+  readonly folder: string;
+  /** File with a constant for each feature, whose value is the version that has added it. */
+  readonly versions: string;
+  /** File that states its `version`. */
+  readonly contract: string;
+  /** The only file outside of `legacy` that may import that folder. */
+  readonly legacyUser: string;
+}
+
+const versioned = (name: string, legacyUser: string): VersionedService => ({
+  name,
+  folder: `domain/${name}`,
+  versions: `domain/${name}/${name}-versions.ts`,
+  contract: `domain/${name}/${name}-contract.ts`,
+  legacyUser: `domain/${name}/${legacyUser}`,
+});
+
 /** A part of Lockstep to which a fork can be reduced. */
 export interface Product {
   /** Folder of the application that `npm start` then runs. */
@@ -231,6 +251,7 @@ export interface Product {
   readonly readme: string;
   /** What `npm run test:product` runs, in under a minute: files of any tier, and folders for their fast tier. */
   readonly tests: readonly string[];
+  readonly services: readonly VersionedService[];
 }
 
 export const products: Readonly<Record<string, Product>> = {
@@ -238,6 +259,7 @@ export const products: Readonly<Record<string, Product>> = {
     application: "apps/trading",
     description: "An exchange on a replicated, durable log.",
     readme: "apps/trading/README.md",
+    services: [versioned("exchange", "trading/trading.ts")],
     tests: [
       "domain/exchange",
       ...within(
@@ -252,6 +274,7 @@ export const products: Readonly<Record<string, Product>> = {
     application: "apps/theatre",
     description: "A ticket office on a replicated, durable log.",
     readme: "apps/theatre/README.md",
+    services: [versioned("ticketing", "office/office.ts")],
     tests: [
       "domain/ticketing",
       "domain/ticketing/test/ticketing-oracle.thorough.test.ts",
@@ -267,6 +290,7 @@ export const products: Readonly<Record<string, Product>> = {
     application: "apps/examples/counter",
     description: "Deterministic services on a replicated, durable log.",
     readme: "apps/framework/host/README.md",
+    services: [],
     tests: ["apps/examples/counter"],
   },
 };

@@ -48,8 +48,14 @@ export function emailSender(site: Site, log: FastifyBaseLogger): SendEmail {
   };
 }
 
-/** Provides the effects that send the emails to guests. @param formerSender ends when no sender of version 3 runs any more */
-export function provideEmailEffects(app: FastifyInstance, site: Site, formerSender: Promise<void>): void {
+/** Provides the effects that send the emails to guests. */
+export function provideEmailEffects(
+  app: FastifyInstance,
+  site: Site,
+  // Ends when no sender of version 3 runs any more.
+  // @before ticketing 4
+  formerSender: Promise<void>,
+): void {
   const send = emailSender(site, app.log);
 
   /** Sends one email per address at a time: a server that is slow to answer for one must not get all connections. */
@@ -68,6 +74,7 @@ export function provideEmailEffects(app: FastifyInstance, site: Site, formerSend
   }
 
   async function run({ mailId }: { readonly mailId: number }, { signal }: EffectCall): Promise<void> {
+    // @before ticketing 4
     await formerSender; // It may be sending this email while version 4 is activated.
     const request = { mailId: String(mailId) };
     const { takenUntil, mails } = await site.staff.query("ticketing.waiting-mail", request, LOCAL);

@@ -12,6 +12,7 @@ import { asReleased } from "@lockstep/host/features/bank/legacy/released-line";
 import type { StatementReport } from "@lockstep/host/features/bank/statement-report";
 import type { BookedStatement } from "../payments/bank/statement-upload.ts";
 import { type MatchedTransfer, mismatchOf, type TransferResult } from "../payments/bank/transfer-results.ts";
+import { dueOn, openTransfers } from "../payments/bank/open-transfers.ts";
 
 type Asset = accounts.AssetList["assets"][number];
 type Invoice = ticketing.InvoiceDetails;
@@ -43,27 +44,6 @@ export async function matchTransfers(
 /** Tells what `matchTransfers` would do, and changes nothing. */
 async function previewTransfers(office: Office, entries: readonly BankEntry[]): Promise<MatchedTransfer[]> {
   return (await Matcher.open(office, true)).matchAll(entries);
-}
-
-/** Lists the transfers that wait for a clerk; undefined until version 4 of the ticket office is active. */
-export function openTransfers(
-  office: Office,
-  transferId?: string,
-): Promise<ticketing.TransferList | undefined> {
-  return unlessInactive(
-    office.query("ticketing.open-transfers", transferId === undefined ? {} : { transferId }),
-  );
-}
-
-/** Returns the rest of an unpaid invoice. Before version 5, only the transfers know of part payments. */
-export function dueOn(
-  { paymentId, amount, dueAmount }: Pick<Invoice, "paymentId" | "amount" | "dueAmount">,
-  list: ticketing.TransferList | undefined,
-): number {
-  return (
-    dueAmount ??
-    (list?.parts ?? []).reduce((due, part) => due - (part.paymentId === paymentId ? part.amount : 0), amount)
-  );
 }
 
 class Matcher {

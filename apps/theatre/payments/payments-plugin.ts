@@ -28,7 +28,11 @@ export const payments: GatewayPlugin = sharedPlugin(async (app) => {
   if (service === undefined) {
     const unwatched = { run: async () => ({ isWatched: false }) };
     app.effects.provideDefault(
-      defineEffects(ticketingContract, { CheckPayment: unwatched, CheckPayments: unwatched }),
+      defineEffects(ticketingContract, {
+        CheckPayment: unwatched,
+        // @before ticketing 5
+        CheckPayments: unwatched,
+      }),
     );
     return void app.decorate("payments", undefined);
   }
@@ -50,6 +54,7 @@ export const payments: GatewayPlugin = sharedPlugin(async (app) => {
   app.decorate("payments", provider);
   const options = onLeader(app, "a payment or refund at Stripe has to wait");
   reportOutcomes(office, provider, { ...options, warn: (message) => app.log.warn(message) });
+  // @before ticketing 5
   pollPaymentsUntilVersion5(app, office, provider, options);
   const catching = onLeader(app, "Stripe's events cannot be handled now");
   async function catchUp(): Promise<void> {

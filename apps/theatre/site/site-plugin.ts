@@ -49,7 +49,12 @@ export function theatreSite(folder: string): GatewayPlugin {
 /** Adds the pages of a venue's site, and sends its emails. @param folder undefined for a venue without files */
 export async function serveSite(app: FastifyInstance, venue: LiveVenue, folder?: string): Promise<void> {
   const site = new Site(app, venue);
-  provideEmailEffects(app, site, sendUntilVersion4(app, site));
+  provideEmailEffects(
+    app,
+    site,
+    // @before ticketing 4
+    sendUntilVersion4(app, site),
+  );
   await app.register(contentRoutes(site, folder));
   await app.register(publicPages(site));
 }

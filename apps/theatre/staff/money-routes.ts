@@ -191,9 +191,11 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     const { accountId, month } = monthIn(request.query);
     const period = { accountId, ...clock.month(month) };
     const issued = await documentsIn(office, period);
-    return [...(await archivedInvoices(office, period, issued)), ...issued].sort(
-      (a, b) => a.issuedAt - b.issuedAt,
-    );
+    return [
+      // @before ticketing 6
+      ...(await archivedInvoices(office, period, issued)),
+      ...issued,
+    ].sort((a, b) => a.issuedAt - b.issuedAt);
   }
 
   app.get<MoneyRoute>("/staff/money/documents", books, async (request, reply) => {

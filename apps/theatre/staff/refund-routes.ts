@@ -87,8 +87,12 @@ export function refundRoutes(
     const books = bookkeeperOf(request);
     const [owed, assets] = await Promise.all([allOwedMoney(books), allAssets(books)]);
     const due = transferable(owed.refunds, assets, await venueAccount());
-    if (!(await hasLedger(books))) await fileOneByOne(officeOf(request), due);
-    else if (due.length > 0) {
+    // @before ticketing 6
+    if (!(await hasLedger(books))) {
+      await fileOneByOne(officeOf(request), due);
+      return reply.redirect("/staff/money", 303);
+    }
+    if (due.length > 0) {
       const { postalAddress, ...account } = await debtor();
       // One command makes the file, so each partition has files of its own.
       const partitionOf = ({ refundId }: Refund): number => partitionOfId(Number(refundId));
@@ -110,18 +114,19 @@ export function refundRoutes(
     async (request, reply) => {
       checkResumed();
       const [office, fileId] = [officeOf(request), request.params.id];
+      const send = (text: string): unknown =>
+        reply
+          .type("application/xml; charset=utf-8")
+          .header("content-disposition", `attachment; filename="refunds-${fileId}.xml"`)
+          .header("cache-control", "no-store")
+          .send(text);
       const unpaid = await refundsIn(office, fileId);
-      const file = await unlessInactive(office.query("ticketing.refund-file", { fileId }));
-      const text = refundFileText(
-        file ?? fileOf(fileId, unpaid),
-        file?.iban ? partyOf(file) : await debtor(),
-        timeZone,
-      );
-      return reply
-        .type("application/xml; charset=utf-8")
-        .header("content-disposition", `attachment; filename="refunds-${fileId}.xml"`)
-        .header("cache-control", "no-store")
-        .send(text);
+      // @before ticketing 6
+      if (!(await hasLedger(office))) {
+        return send(refundFileText(fileOf(fileId, unpaid), await debtor(), timeZone));
+      }
+      const file = await office.query("ticketing.refund-file", { fileId });
+      return send(refundFileText(file, file.iban ? partyOf(file) : await debtor(), timeZone));
     },
   );
 

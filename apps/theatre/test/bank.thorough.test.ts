@@ -186,6 +186,7 @@ test("an assigned entry keeps its texts for 30 days", async () => {
   expect([await purposeAfter(29), await purposeAfter(1)]).toEqual(["Class trip", ""]);
 });
 
+// @before ticketing 9
 test.each(BANK_FORMATS)(
   "what version 5 has booked from a %s file is known afterwards, in every format",
   async (format) => {

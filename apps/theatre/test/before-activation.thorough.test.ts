@@ -26,6 +26,7 @@ let office: Office;
 let venue: SeasonVenue;
 let guest: SiteVisitor;
 
+// @before ticketing 4
 beforeAll(async () => {
   const steps = Object.getOwnPropertyDescriptor(Activation.prototype, "initialSteps")!;
   const beginInVersion3 = vi.spyOn(Activation.prototype, "initialSteps", "get").mockImplementation(function (
@@ -43,6 +44,7 @@ beforeAll(async () => {
   await announceSeason(office, venue, { showCount: 2 });
   guest = new SiteVisitor(node);
 });
+// @before ticketing 4
 afterAll(() => node.stop());
 
 /** Opens a page, and all pages that its links reach. @returns the status of each */
@@ -60,16 +62,19 @@ async function crawl(visitor: SiteVisitor, start: string, headers = {}): Promise
 const failuresIn = (statuses: ReadonlyMap<string, number>): unknown[] =>
   [...statuses].filter(([, status]) => status >= 400);
 
+// @before ticketing 4
 test("the office has no orders yet", async () => {
   await expect(office.query("ticketing.order", { orderId: "1" })).rejects.toMatchObject({
     code: "UNSUPPORTED",
   });
 });
 
+// @before ticketing 4
 test("a refund cannot be begun yet, in the way that the payment service's adapter expects", async () => {
   expect(await unlessInactive(office.command("ticketing.begin-refund", { refundId: "1" }))).toBeUndefined();
 });
 
+// @before ticketing 4
 test("a guest buys tickets, and gets an email whose link opens them", async () => {
   await guest.submit("/shows/1/hold", { count: "2" });
   const cart = (await guest.open("/cart")).body;
@@ -89,12 +94,14 @@ test("a guest buys tickets, and gets an email whose link opens them", async () =
   expect((await phone.open("/tickets")).body).toMatch(/Play 1[^]*Ann Lee/);
 });
 
+// @before ticketing 4
 test("every page that the site links opens", async () => {
   const statuses = await crawl(guest, "/");
   expect([...statuses.keys()]).toEqual(expect.arrayContaining(["/shows/2", "/tickets.pdf", "/receipts"]));
   expect(failuresIn(statuses)).toEqual([]);
 });
 
+// @before ticketing 4
 test("a bank statement pays an invoice", async () => {
   const { accountId } = await office.command("accounts.open-account", { ownerPrincipalId: 2 });
   const party = { showId: 2, accountId, seatCount: 1, together: "section" } as const;
@@ -115,6 +122,7 @@ test("a bank statement pays an invoice", async () => {
   expect(await office.query("ticketing.payment", { paymentId })).toMatchObject({ status: "bought" });
 });
 
+// @before ticketing 4
 test("every page about money opens, and so does the editor of the site", async () => {
   const statuses = await crawl(new SiteVisitor(node), "/staff/money", STAFF);
   expect([...statuses.keys()]).toContain("/staff/money/bank");
@@ -122,6 +130,7 @@ test("every page about money opens, and so does the editor of the site", async (
   expect((await guest.open("/staff/site", STAFF)).statusCode).toBe(200);
 });
 
+// @before ticketing 4
 test("after the activation the purchase is an order, and the guest's browser still opens it", async () => {
   await node.stop();
   node = await startNodeInProcess(application, { site, data, demo: false, activate: "auto" });

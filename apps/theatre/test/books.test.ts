@@ -337,6 +337,7 @@ test("the history drops the buyer of an order after two years", () =>
     expect(names).toEqual(["Ann Lee", ""]);
   }));
 
+// @before ticketing 9
 test("the activation gives the history an order for each earlier purchase, with its time and its money", () =>
   testKit(theatreApplication, { version: 3 })((play) => {
     const { given, after, answer, activate, now } = play;

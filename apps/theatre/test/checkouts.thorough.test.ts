@@ -186,6 +186,7 @@ test("a clerk who names a seat does not take it from a telephone reservation", (
     holdSeat(each, HAMLET, 0).expectRejection("SeatTaken");
   }));
 
+// @before ticketing 9
 test("in version 5 only a card payment uses the gift card, and a failure does not free it", () =>
   scenario(
     (each) => {

@@ -82,6 +82,7 @@ async function payAndReturn({ orderId = "", amount }: Awaited<ReturnType<typeof 
   await office.command("ticketing.return-tickets", { tickets: [{ ticketId: tickets[0]!.ticketId }] });
 }
 
+// @before ticketing 9
 test("ten years on, after a restore and with other settings, each document prints as it was issued", async () => {
   const [data, site] = [
     makeDirectory(),
@@ -152,6 +153,7 @@ test("ten years on, after a restore and with other settings, each document print
   );
 });
 
+// @before ticketing 9
 test("invoices that version 8 has archived keep their recipients through an erasure, unless they were cancelled", async () => {
   const data = makeDirectory();
   const inVersion8 = capVersions(8);

@@ -26,6 +26,7 @@ test.each(["fail", "unknown", "abandon"] as const)("after %s the email is listed
   });
 });
 
+// @before ticketing 9
 test("emails that wait at the activation get one effect each, and a sender's late report ends it", () => {
   inTheatre(
     [],

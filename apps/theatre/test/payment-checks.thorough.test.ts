@@ -56,6 +56,7 @@ test("on nodes without a payment service, the pauses double and the checks end",
   });
 });
 
+// @before ticketing 9
 test("payments that are open at the activation of version 5 get their own checks, and the shared one ends", () => {
   inVersion4((scenario) => {
     requestPayment(scenario, 0);
@@ -68,6 +69,7 @@ test("payments that are open at the activation of version 5 get their own checks
   });
 });
 
+// @before ticketing 9
 test("version 4: payments that follow each other neither put the check off nor start a second one", () => {
   inVersion4((scenario) => {
     const counts = [0, 1, 2, 3, 4].map((seat) => {
@@ -78,6 +80,7 @@ test("version 4: payments that follow each other neither put the check off nor s
   });
 });
 
+// @before ticketing 9
 test("version 4: checks repeat until the last payment has an outcome, also after an operator has abandoned one", () => {
   inVersion4((scenario) => {
     requestPayment(scenario, 0);
@@ -94,6 +97,7 @@ test("version 4: checks repeat until the last payment has an outcome, also after
   });
 });
 
+// @before ticketing 9
 test("version 4: checks do not repeat on nodes without a payment service", () => {
   inVersion4((scenario) => {
     requestPayment(scenario, 0);
@@ -103,6 +107,7 @@ test("version 4: checks do not repeat on nodes without a payment service", () =>
   });
 });
 
+// @before ticketing 9
 test("version 4: a payment that is open at the activation is checked", () => {
   inTheatre(
     [],

@@ -15,10 +15,12 @@ testRecordedLogs({
   wanted: ["HOLD_TIMED_OUT", "RefundMade"],
 });
 
+// @before ticketing 9
 testScenarioLogs(
   join(import.meta.dirname, "recorded/scenarios"),
   applicationOf(accounts, email, theatre, access),
 );
+// @before ticketing 9
 testScenarioLogs(
   join(import.meta.dirname, "recorded/gift-card-scenarios"),
   applicationOf(accounts, email, theatre, access, giftCards),

@@ -141,6 +141,7 @@ test("a deducted refund from the dashboard that fails is owed again, once", () =
   });
 });
 
+// @before ticketing 9
 test("refunds that are due at the activation get one effect each, and a runner's late report ends it", () => {
   inTheatre(
     [],

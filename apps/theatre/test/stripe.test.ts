@@ -416,6 +416,7 @@ test("a dispute whose notices are all lost makes the refund wait, and its end is
   await vi.waitFor(() => expect(amountsOf(payment_intent)).toEqual([amount]), POLLING);
 });
 
+// @before ticketing 9
 test("before version 5, a refund that finds one from the dashboard is left to the office", async () => {
   const { paymentId, amount, payment_intent: reference } = await buy();
   stripe.refundInDashboard(reference, 100);

@@ -238,6 +238,7 @@ test("the statement tells a trade that was taken back as that, with the fee that
     });
   }));
 
+// @before exchange 9
 test("the statement counts trades in the market's current lots, and fees for its current fee account", () =>
   scenario(
     (play) => {

@@ -16,4 +16,5 @@ testRecordedLogs({
 });
 
 const exchange = applicationOf(accounts, trading, access);
+// @before exchange 9
 testScenarioLogs(join(import.meta.dirname, "recorded/scenarios"), exchange);

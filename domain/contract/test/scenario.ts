@@ -72,6 +72,7 @@ export class Scenario {
 
   constructor(...hosted: Hosted[]) {
     this.hosts = hosted.map((each) => new Host(each));
+    this.activate(Math.max(...hosted.map(({ contract }) => contract.oldestVersion ?? 1)));
   }
 
   /** Sets the caller of the commands that follow. */

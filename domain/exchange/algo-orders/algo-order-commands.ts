@@ -223,7 +223,8 @@ export class AlgoOrderCommands {
     order.placedCount = child + 1;
     const place = (lots: number): PlacedReply | Rejection =>
       this.place(order, lots, priceTicks, TimeInForce.ImmediateOrCancel, context);
-    const [slice, hasRules] = [sliceOf(order), context.version >= ALGO_RULES];
+    const slice = sliceOf(order);
+    const hasRules = context.version >= ALGO_RULES;
     const catchesUp = hasRules && dueLots > slice;
     let placed = place(catchesUp ? Math.min(dueLots, CATCH_UP_FACTOR * slice) : dueLots);
     // The larger child may break a limit that a regular one keeps. The TWAP would then never trade again.

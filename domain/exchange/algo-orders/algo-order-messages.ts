@@ -8,8 +8,10 @@ import type {
 } from "../../contract/contract.ts";
 import { Role } from "../../contract/context.ts";
 import { bool, group, id, optional, u16, u32, u53 } from "../../contract/fields.ts";
-import { ALGO_ORDERS as since, KNOWN_PARENTS } from "../exchange-versions.ts";
+import { ALGO_ORDERS, KNOWN_PARENTS } from "../exchange-versions.ts";
 import { accountId, customFields, marketId, orderId, side } from "../messages/exchange-fields.ts";
+
+const since = ALGO_ORDERS;
 
 /** Algo orders that the exchange remembers of one account, ended ones included. One reply lists them all. */
 export const ALGO_ORDERS_OF_ACCOUNT_MAX = 100;

@@ -18,7 +18,6 @@ import { rehearseQuote, rehearseReplace } from "../extensions/rehearsals.ts";
 import { InnerOrders } from "./inner-orders.ts";
 import type { Cancellations } from "./cancellations.ts";
 import { EXACT_BRACKET_LEGS, WHOLE_QUOTES, WHOLE_REPLIES } from "../exchange-versions.ts";
-import { placeBracket2 } from "../legacy/old-orders.ts";
 import type { OrderEntry } from "./order-entry.ts";
 import type { Trading } from "../trading/trading.ts";
 import type { Bracket } from "../orders/brackets.ts";
@@ -175,7 +174,12 @@ export class JointOrders {
     const fields = command.toObject();
     const entry = requestOf("bracket", fields, context);
     if (context.version < EXACT_BRACKET_LEGS) {
-      return placeBracket2(fields, this.findKnown(entry, context) !== undefined, this.parts, context);
+      return this.trading.legacy.placeBracket2(
+        fields,
+        this.findKnown(entry, context) !== undefined,
+        this.parts,
+        context,
+      );
     }
     const { takeProfitPriceTicks, stopPriceTicks, stopTriggerSide } = fields;
     const ids = {

@@ -2,7 +2,6 @@ import type { Context } from "../../contract/context.ts";
 import { reject, Rejection } from "../../contract/rejection.ts";
 import { type Decoder, encoders, OrderStatus } from "../exchange-messages.ts";
 import { admittedTerms } from "../extensions/hook-subjects.ts";
-import { placedVersionOf } from "../legacy/short-messages.ts";
 import type { Bracket } from "../orders/brackets.ts";
 import type { Order } from "../orders/order.ts";
 import { type OrderRequest, readRequest } from "../orders/order-request.ts";
@@ -12,6 +11,7 @@ import { exitTerms, placeExits } from "./bracket-orders.ts";
 import { acceptOrder } from "./order-acceptance.ts";
 import { type Admission, admit, amountToHold } from "./order-admission.ts";
 import { replyToRetry } from "./order-retries.ts";
+import { WHOLE_MESSAGES } from "../exchange-versions.ts";
 
 export interface Placement {
   readonly reply: PlacedReply;
@@ -34,7 +34,7 @@ export class OrderEntry {
     const repeated =
       trading.rules.checkCaller(request.accountId, context) ?? replyToRetry(trading, request, context);
     if (repeated instanceof Rejection) return repeated;
-    if (repeated !== undefined) return { reply: send(repeated, context), bracket: undefined };
+    if (repeated !== undefined) return { reply: send(trading, repeated, context), bracket: undefined };
 
     trading.orders.traded.forgetOver(context.now);
     const admission = admit(trading, request, context);
@@ -53,7 +53,7 @@ export class OrderEntry {
   private execute(order: Order, { cost, market }: Admission, context: Context): PlacedReply {
     const { trading } = this;
     const execution = trading.execution.execute(order, market, cost.limit, context);
-    const reply = send(firstReplyTo(trading.trades, order, execution, market, context), context);
+    const reply = send(trading, firstReplyTo(trading.trades, order, execution, market, context), context);
     trading.lifecycle.closeIfDone(order, market, execution.status, context);
     trading.finish(market, context);
     return reply;
@@ -61,7 +61,11 @@ export class OrderEntry {
 
   private wait(order: Order, { links, market }: Admission, context: Context): PlacedReply {
     const waiting = { status: OrderStatus.Waiting, tradeCount: 0 };
-    const reply = send(firstReplyTo(this.trading.trades, order, waiting, market, context), context);
+    const reply = send(
+      this.trading,
+      firstReplyTo(this.trading.trades, order, waiting, market, context),
+      context,
+    );
     if (links.parentLots > 0) {
       this.trading.lifecycle.release(order, links.parentLots, market, context);
       this.trading.finish(market, context);
@@ -101,7 +105,12 @@ export class OrderEntry {
 const orderPlaced = new encoders.OrderPlaced();
 
 /** The reply has its place among the events: after the order's own, and before those of the orders that it triggers. */
-function send(reply: PlacedReply, context: Context): PlacedReply {
-  orderPlaced.claim(context.replies, placedVersionOf(reply, context)).set(reply);
+function send(trading: Trading, reply: PlacedReply, context: Context): PlacedReply {
+  orderPlaced
+    .claim(
+      context.replies,
+      context.version < WHOLE_MESSAGES ? trading.legacy.placedVersionOf(reply, context) : context.version,
+    )
+    .set(reply);
   return reply;
 }

@@ -14,7 +14,7 @@ import type { Trading } from "../trading/trading.ts";
  * @returns the first reply for a retry, a rejection if another order has the id, and undefined for a new order
  */
 export function replyToRetry(
-  { hooks, markets, orders, terms, trades }: Trading,
+  { hooks, markets, orders, terms, trades, legacy }: Trading,
   request: OrderRequest,
   context: Context,
 ): PlacedReply | Rejection | undefined {
@@ -27,8 +27,13 @@ export function replyToRetry(
     return new Rejection(RejectionCode.ClientOrderIdTaken, earlier.id);
   }
   const market = markets.find(earlier.marketId);
-  const ratePpm = hooks.fee.isUsed ? undefined : market && terms.takerFeePpm(accountId, market.rules);
-  return repeatedReplyTo(trades, earlier, ratePpm, market, context);
+  // @before exchange 7
+  if (earlier.firstFee === undefined) {
+    const ratePpm = hooks.fee.isUsed ? undefined : market && terms.takerFeePpm(accountId, market.rules);
+    const fee = legacy.estimateFirstFee(trades, earlier, ratePpm, market);
+    return repeatedReplyTo(trades, earlier, fee, market, context);
+  }
+  return repeatedReplyTo(trades, earlier, earlier.firstFee ?? 0, market, context);
 }
 
 function repeats(request: OrderRequest, order: KnownOrder): boolean {
@@ -54,6 +59,7 @@ function repeatsName(
   { version }: Context,
 ): boolean {
   const name = order.clientOrderName;
-  const mayBeForgotten = name === "" && order.hasTerms && order.placedAt <= namedSinceUs;
-  return version < NAMED_ORDERS || mayBeForgotten || name === String(clientOrderName);
+  // @before exchange 7
+  if (name === "" && order.hasTerms && order.placedAt <= namedSinceUs) return true;
+  return version < NAMED_ORDERS || name === String(clientOrderName);
 }

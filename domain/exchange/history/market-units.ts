@@ -1,5 +1,5 @@
-// Before version 4, an operator could change a market's tick size and lot size. Events keep the ticks and lots of their
-// time, while clients read every answer in the market's present units. So the history recounts older events.
+// Events keep the ticks and lots of their time, while clients read every answer in the market's present units. So the history
+// recounts older events. Before version 4, an operator could change a market's tick size and lot size.
 
 /** Worth of one tick and one lot of a market. */
 export interface Units {

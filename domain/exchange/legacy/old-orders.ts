@@ -14,11 +14,31 @@ import {
 import type { Market } from "../markets/market.ts";
 import { BUY } from "../markets/order-book.ts";
 import { NO_BID, NO_OFFER } from "../markets/price-ladder.ts";
-import type { OrderCost } from "../trading/order-rules.ts";
-import { requestOf } from "../orders/order-request.ts";
+import { type OrderCost, OrderRules } from "../trading/order-rules.ts";
+import { type OrderRequest, requestOf } from "../orders/order-request.ts";
+import { SWEEPING_MARKET_ORDERS } from "../exchange-versions.ts";
+import { isResting } from "../orders/order.ts";
+
+export class VersionedOrderRules extends OrderRules {
+  protected override costOfMarketOrder(
+    request: OrderRequest,
+    quantity: number,
+    market: Market,
+    context: Context,
+  ): OrderCost | Rejection {
+    if (
+      context.version >= SWEEPING_MARKET_ORDERS ||
+      isResting(request.timeInForce) ||
+      request.priceTicks !== undefined
+    ) {
+      return super.costOfMarketOrder(request, quantity, market, context);
+    }
+    return costOfMarketOrder1(request.side, quantity, market);
+  }
+}
 
 /** Checks a market order of version 1, which holds all of its lots at the worst price, and has no smallest notional. */
-export function costOfMarketOrder1(side: Side, quantity: number, market: Market): OrderCost | Rejection {
+function costOfMarketOrder1(side: Side, quantity: number, market: Market): OrderCost | Rejection {
   const { book } = market;
   const isBuy = side === BUY;
   let price = isBuy ? book.bestOffer : book.bestBid;

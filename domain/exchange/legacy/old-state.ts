@@ -1,6 +1,5 @@
 // The state of versions 1 and 2: how their snapshots store it, and what an activation adds to it.
 import type { StateReader, StateWriter } from "../../contract/context.ts";
-import { WIDER_STATE } from "../exchange-versions.ts";
 import {
   firstStatusOf,
   isPostOnly,
@@ -27,9 +26,8 @@ export function noteOlderPrices({ markets, trades }: Trading): void {
   }
 }
 
-/** Adapts a writer, so that today's orders reach it in the form of a version. */
-export function orderWriterOf(version: number, writer: StateWriter): StateWriter {
-  if (version >= WIDER_STATE) return writer;
+/** Adapts a writer, so that today's orders reach it in the form of version 1. */
+export function orderWriterOf(writer: StateWriter): StateWriter {
   let isOver = false;
   return {
     entity(kind, key) {
@@ -44,9 +42,8 @@ export function orderWriterOf(version: number, writer: StateWriter): StateWriter
   };
 }
 
-/** Adapts a reader, so that it gives the orders of a version in today's form. */
-export function orderReaderOf(version: number, reader: StateReader): StateReader {
-  if (version >= WIDER_STATE) return reader;
+/** Adapts a reader, so that it gives the orders of version 1 in today's form. */
+export function orderReaderOf(reader: StateReader): StateReader {
   return {
     entity: (kind) => reader.entity(kind),
     text: (name) => reader.text(name),

@@ -61,7 +61,7 @@ const waiting = laterFields(STATED_ORDERS, {
 const { expiresAtUs } = orderFields;
 const { triggerPriceTicks: _triggerPriceTicks, ...otherConditions } = { ...conditions, ...laterConditions };
 
-/** Marks the fields that came with `WHOLE_TERMS`. A term that a later version adds keeps that version. */
+/** Marks the fields of the terms that can change. A term that a later version adds keeps that version. */
 function wholeTerms<const Given extends Fields>(fields: Given): LaterFields<Given> {
   const entries = Object.entries(fields).map(([name, field]) => [
     name,

@@ -52,7 +52,7 @@ export function feeOf(notional: number, ratePpm: number, roundedUp: boolean): nu
   return isUp ? whole + 1 : whole;
 }
 
-/** True if the fees of an order are rounded up, as since version 2, whose orders have a time. */
+/** True if the fees of an order are rounded up; they are not before version 2, whose orders have no time. */
 export function roundsFeesUp({ placedAt }: Pick<Order, "placedAt">): boolean {
   return placedAt !== 0;
 }

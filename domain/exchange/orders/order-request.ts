@@ -23,7 +23,7 @@ export interface OrderRequest extends Readonly<Omit<Message<"PlaceOrder">, "clie
   readonly isForecast?: boolean;
 }
 
-/** Bytes of the fields that `PlaceOrder` has in version 1. A command of this length has no terms. */
+/** Bytes of the first fields of `PlaceOrder`. A command of this length has no terms. */
 const PLAIN_ORDER_BYTES = 37;
 
 /** Every request that it returns has the same properties, so that V8 reads each with one instruction. */

@@ -49,7 +49,7 @@ export class Orders {
   readonly unfilled: UnfilledOrders;
   /** Number of open orders that expire. */
   datedCount = 0;
-  /** Cluster time of the activation of `NAMED_ORDERS`. An earlier order may have had a name that it does not remember. */
+  /** Cluster time from which orders remember their names. An order from before version 7 may have had one too. */
   namedSinceUs = 0;
   /** Last sequence that an order was given. */
   sequence = 0;

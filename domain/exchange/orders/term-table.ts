@@ -39,7 +39,7 @@ export interface Term {
   readonly storedAs: string;
   readonly kind: "number" | "bool" | "enum" | "order";
   /**
-   * False for the terms of versions 2 and 3, which have one word each, and fixed places in messages and in the retry hash. An
+   * False for the first terms, which have one word each, and fixed places in messages and in the retry hash. An
    * added term is a float, and follows the other fields of each message.
    */
   readonly isAdded: boolean;

@@ -3,7 +3,6 @@ import type { Context } from "../../contract/context.ts";
 import type { WithBytes } from "../../contract/wire/codec/flyweights.ts";
 import { type Message, OrderStatus } from "../exchange-messages.ts";
 import { WHOLE_REPLIES } from "../exchange-versions.ts";
-import { estimateFirstFee } from "../legacy/old-fees.ts";
 import type { Market } from "../markets/market.ts";
 import type { KnownOrder, Order } from "../orders/order.ts";
 import type { Execution } from "../trading/order-execution.ts";
@@ -33,17 +32,15 @@ export function firstReplyTo(
 
 /**
  * Makes the first reply again, without its trades if they are no longer remembered.
- * @param ratePpm for `estimateFirstFee`, which only orders from before version 7 need
  * @param market undefined if it is delisted
  */
 export function repeatedReplyTo(
   trades: RecentTrades,
   order: KnownOrder,
-  ratePpm: number | undefined,
+  fee: number,
   market: Market | undefined,
   context: Context,
 ): PlacedReply {
-  const fee = order.firstFee ?? estimateFirstFee(trades, order, ratePpm, market);
   if (market === undefined || order.firstExecuted === 0) return replyOf(order, fee, NO_FILLS);
   const { age, count } = trades.firstOf(order.id, order.firstExecuted);
   return replyOf(order, fee, listFills(trades, age, count, market, context));

@@ -8,15 +8,15 @@ import {
   OrderStatus,
   OrderType,
 } from "../exchange-messages.ts";
-import { STATED_ORDERS, WHOLE_TERMS } from "../exchange-versions.ts";
+import { STATED_ORDERS, WHOLE_MESSAGES, WHOLE_TERMS } from "../exchange-versions.ts";
 import type { OrderCustomFields } from "../extensions/order-custom-fields.ts";
 import type { ExtensionRejection } from "../extensions/order-hooks.ts";
-import { acceptedVersionOf, amendedVersionOf, filledVersionOf } from "../legacy/short-messages.ts";
 import type { Market } from "../markets/market.ts";
 import type { Order } from "../orders/order.ts";
 import type { OrderRequest } from "../orders/order-request.ts";
 import { type RequestedTerms, shownTriggerOf, termsOf } from "../orders/requested-terms.ts";
 import type { Match } from "../trading/settlement.ts";
+import type { Trading } from "../trading/trading.ts";
 
 /**
  * Publishes the events of orders, which only their accounts receive. Invariant: `evolve` of order-life.ts makes
@@ -36,7 +36,11 @@ export class OrderEvents {
   private readonly orderRejected = new encoders.OrderRejected();
   private readonly selfTradePrevented = new encoders.SelfTradePrevented();
 
-  constructor(private readonly customFields: OrderCustomFields) {}
+  constructor(
+    private readonly customFields: OrderCustomFields,
+    // @before exchange 9
+    private readonly legacy: Trading["legacy"],
+  ) {}
 
   /** Publishes the client's name and note for the order that is accepted next, if the request has them. */
   names(
@@ -72,7 +76,12 @@ export class OrderEvents {
       clientOrderName: order.nameBytes,
     };
     addTerms(event, order, context);
-    this.orderAccepted.claim(context.events, acceptedVersionOf(event, context)).set(event);
+    this.orderAccepted
+      .claim(
+        context.events,
+        context.version < WHOLE_MESSAGES ? this.legacy.acceptedVersionOf(event, context) : context.version,
+      )
+      .set(event);
   }
 
   /** Publishes one side of the market's last trade. */
@@ -100,7 +109,12 @@ export class OrderEvents {
       customFields: this.customFields.textOf(order),
       clientOrderName: order.nameBytes,
     };
-    this.orderFilled.claim(context.events, filledVersionOf(event, context)).set(event);
+    this.orderFilled
+      .claim(
+        context.events,
+        context.version < STATED_ORDERS ? this.legacy.filledVersionOf(event, context) : context.version,
+      )
+      .set(event);
   }
 
   /** @param cancelledLots by default the open ones, which the order must still have */
@@ -145,7 +159,12 @@ export class OrderEvents {
       clientOrderName: order.nameBytes,
     };
     addTerms(event, order, context);
-    this.orderAmended.claim(context.events, amendedVersionOf(event, context)).set(event);
+    this.orderAmended
+      .claim(
+        context.events,
+        context.version < WHOLE_MESSAGES ? this.legacy.amendedVersionOf(event, context) : context.version,
+      )
+      .set(event);
   }
 
   /** Publishes, after `accepted`, the conditions for which the order waits. */

@@ -81,6 +81,7 @@ test("parts with a limit price buy nothing above it", () => {
   expect(minutes(exchange, 2)).toEqual([5, 10]);
 });
 
+// @before exchange 9
 test("the exchange goes on without the client, and on a node that began with a snapshot", () => {
   const exchange = open();
   exchange.sell(bob, 50, 100);
@@ -99,6 +100,7 @@ test("the exchange goes on without the client, and on a node that began with a s
   ]);
 });
 
+// @before exchange 9
 test("after a time without a leader, the parts that are left share the quantity", () => {
   const exchange = open();
   exchange.sell(bob, 50, 100);
@@ -107,6 +109,7 @@ test("after a time without a leader, the parts that are left share the quantity"
   expect(newest(exchange)).toMatchObject({ placedCount: 9, executedLots: 50 });
 });
 
+// @before exchange 9
 test("a part that a halted market refuses is made up for, and a delisted market ends the order", () => {
   const exchange = open();
   exchange.sell(bob, 50, 100);

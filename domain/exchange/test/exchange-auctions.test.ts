@@ -222,6 +222,7 @@ describe("an order for a part of the day", () => {
     at(exchange, 60).publishes("OrderFilled", { orderId, priceTicks: 100, quantityLots: 3 });
   });
 
+  // @before exchange 9
   test("is rejected if there is no such part, or with terms that do not fit", () => {
     const exchange = funded();
     for (const validFor of Object.values(Validity)) {

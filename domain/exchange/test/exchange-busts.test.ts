@@ -82,6 +82,7 @@ test("the price band returns with the last price", () => {
   exchange.buy(alice, 1, 151).isRejected("OutsidePriceBand", 150);
 });
 
+// @before exchange 9
 test("an exchange that goes from version 1 to 3 at once publishes its markets, and knows their last prices", () => {
   const exchange = new ExchangeScenario().withFunds(100_000);
   exchange.sell(bob, 1, 100);

@@ -46,6 +46,7 @@ describe("cancel", () => {
     exchange.by(alice, "CancelOrder", { clientOrderId: 8 }).isRejected("UnknownOrder", 8);
   });
 
+  // @before exchange 9
   test("the id of a closed order never names a new one", () => {
     const exchange = funded();
     const past = orderIdOf(exchange.buy(alice, 5, 100));
@@ -191,6 +192,7 @@ describe("self-trade prevention", () => {
     expect(exchange.balance(alice, SHARES)).toEqual({ free: 10_003, held: 0 });
   });
 
+  // @before exchange 9
   test.each([
     [3, SelfTradePrevention.CancelNewest, 2],
     [3, SelfTradePrevention.Decrement, 0],
@@ -334,6 +336,7 @@ describe("queries", () => {
   });
 });
 
+// @before exchange 9
 test("from version 9, no market gets the account of somebody who has signed up as its fee account", () => {
   const exchange = new ExchangeScenario();
   const feeAccountId = exchange.byOperator("OpenAccount", { ownerPrincipalId: FIRST_SIGNED_UP_ID }).reply![

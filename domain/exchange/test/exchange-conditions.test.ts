@@ -97,6 +97,7 @@ describe("a stop order", () => {
     expect(triggered.map((event) => event["orderId"])).toEqual([first, deepest, second]);
   });
 
+  // @before exchange 9
   test("can be cancelled, but not amended", () => {
     const exchange = tradingAt100();
     const orderId = orderIdOf(exchange.sellAtMarket(alice, 5, stopAt(98)));
@@ -343,6 +344,7 @@ describe("an order that waits", () => {
       .isRejected("BadTrigger", 99);
   });
 
+  // @before exchange 9
   test("cannot be changed in a log of version 2", () => {
     const exchange = tradingAt100();
     const orderId = orderIdOf(exchange.sellAtMarket(alice, 5, stopAt(98)));

@@ -111,6 +111,7 @@ describe("a bracket", () => {
     expect(exchange.ask(alice, "OpenOrders").reply).toMatchObject({ orders: [] });
   });
 
+  // @before exchange 9
   test("has both orders at once if its entry is filled at once", () => {
     const exchange = tradingAt100();
     exchange

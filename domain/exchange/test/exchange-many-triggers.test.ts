@@ -80,6 +80,7 @@ test("trailing orders, which every trade visits, count as work", () => {
   expect([...triggeredIn(crash(exchange, 60)), ...busyBatch(exchange)]).toEqual(orderIds.slice(0, 5));
 });
 
+// @before exchange 9
 test("before version 9, every command admits its portion", () => {
   const { exchange, orderIds } = withStops(
     Array.from({ length: 60 }, () => 1_000),

@@ -86,6 +86,7 @@ describe("a rule that lowers an order's quantity publishes an amendment:", () =>
     });
   });
 
+  // @before exchange 9
   test("but not before the version is active", () => {
     const exchange = opened(STATED_ORDERS - 1);
     exchange.sell(alice, 10, 100);
@@ -145,6 +146,7 @@ describe("with a client's name,", () => {
     exchange.sell(alice, 1, 100, { ...ids, clientOrderId: 6 }).isRejected("ClientOrderIdTaken");
   });
 
+  // @before exchange 9
   test("a retry across the activation is recognised, although the order has not kept its name", () => {
     const exchange = opened(STATED_ORDERS - 1);
     const orderId = orderIdOf(exchange.sell(alice, 1, 100, ids));

@@ -166,6 +166,7 @@ describe("immediate or cancel, fill or kill", () => {
 describe("good till date", () => {
   const until = (expiresAtUs: number): object => ({ timeInForce: TimeInForce.GoodTillDate, expiresAtUs });
 
+  // @before exchange 9
   test("an order expires at its time and releases its hold", () => {
     const exchange = funded();
     const orderId = orderIdOf(exchange.buy(alice, 5, 100, until(START_US + 500)));
@@ -252,6 +253,7 @@ describe("filters", () => {
     exchange.buy(alice, 5, 110).replies("OrderPlaced");
   });
 
+  // @before exchange 9
   test("the price band follows the last trade", () => {
     const exchange = funded({ referencePriceTicks: 100, priceBandPpm: 100_000 });
     exchange.sell(alice, 1, 110);
@@ -322,6 +324,7 @@ describe("funds", () => {
 });
 
 describe("fees", () => {
+  // @before exchange 9
   test("maker and taker pay their fees, rounded half to even, to the fee account", () => {
     const exchange = funded({ makerFeePpm: 1_000, takerFeePpm: 2_000 });
     exchange.sell(alice, 5, 100);
@@ -339,6 +342,7 @@ describe("fees", () => {
     expect(exchange.balance(bob, MONEY)).toEqual({ free: 10_000 - 2_000 - 4, held: 0 });
   });
 
+  // @before exchange 9
   test("many small fills cost what one large one costs", () => {
     const exchange = funded({ makerFeePpm: 0, takerFeePpm: 4_000 });
     for (let n = 0; n < 10; n++) exchange.sell(alice, 1, 100);
@@ -389,6 +393,7 @@ describe("client order ids", () => {
     exchange.buy(bob, 6, 100, { clientOrderId: 7 }).replies("OrderPlaced");
   });
 
+  // @before exchange 9
   test("is remembered for the last orders that were closed", () => {
     const exchange = funded();
     const first = exchange.buy(alice, 5, 100, { clientOrderId: 1 });

@@ -27,6 +27,7 @@ describe("the retry of an order that has traded again", () => {
     expect(retry()).toBe(40);
   });
 
+  // @before exchange 9
   test("has a fee at the present rate if the order is older than version 7, with or without a restart", () => {
     const { exchange, retry } = traded(WHOLE_REPLIES - 1);
     expect(retry()).toBe(20);

@@ -89,6 +89,7 @@ test.each([0, 500_000])(
   },
 );
 
+// @before exchange 9
 test("every field of every kind of entity shows in the state", () => {
   const { ledger, exchange } = busy();
   const state = recordState(exchange);

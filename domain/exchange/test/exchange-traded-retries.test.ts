@@ -44,6 +44,7 @@ test("a retry of an order that has traded gets its first reply, however many ord
   take(exchange, alice, 1).publishes("OrderFilled");
 });
 
+// @before exchange 9
 test("a log from before version 9 forgets such an order, as it did", () => {
   const exchange = opened(WHOLE_REPLIES);
   for (let id = 1; id <= 5; id++) take(exchange, alice, id);

@@ -105,6 +105,7 @@ function why({ reply }: Outcome): string {
 }
 
 describe("the rules of a market apply to every kind of order", () => {
+  // @before exchange 9
   test.each(Object.keys(ways))("for %s", (way) => {
     const refusals = wrong.map(([, wish]) => [ways[way]!(marketWithRules(), wish), wish]);
     expect(refusals).toEqual(wrong);

@@ -97,6 +97,7 @@ test("both assets of a market stay until it is delisted", () => {
   host.byOperator("CreateMarket", plainMarket).isRejected("UnknownAsset", SHARES);
 });
 
+// @before exchange 9
 test("a delisted market makes room for another one from version 5 on", () => {
   const host = emptyWith({ marketsMax: 1 });
   host.scenario.activate(4);

@@ -11,8 +11,7 @@ import {
   Side,
   TimeInForce,
 } from "../exchange-messages.ts";
-import { PAGES_OF_ACCOUNTS, SHARES, SWEEPING_MARKET_ORDERS } from "../exchange-versions.ts";
-import { costOfMarketOrder1 } from "../legacy/old-orders.ts";
+import { PAGES_OF_ACCOUNTS, SHARES } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
 import { PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
 import type { AccountTerms } from "../orders/account-terms.ts";
@@ -75,16 +74,15 @@ export class OrderRules {
     );
   }
 
-  private costOfMarketOrder(
+  protected costOfMarketOrder(
     request: OrderRequest,
     quantity: number,
     market: Market,
     context: Context,
   ): OrderCost | Rejection {
-    const { priceTicks, side, timeInForce } = request;
+    const { priceTicks, timeInForce } = request;
     if (isResting(timeInForce)) return new Rejection(RejectionCode.BadTimeInForce, timeInForce);
     if (priceTicks !== undefined) return new Rejection(RejectionCode.BadPrice, priceTicks);
-    if (context.version < SWEEPING_MARKET_ORDERS) return costOfMarketOrder1(side, quantity, market);
     if (market.book.isCalled) return this.costInAuction(request, quantity, market, context);
     return this.costAtMarket(request, quantity, Infinity, market);
   }

@@ -20,7 +20,7 @@ import { OrderEvents } from "../output/order-events.ts";
 import { OrderExecution } from "./order-execution.ts";
 import { RecentTrades } from "../output/recent-trades.ts";
 import { TrailedTriggers } from "../output/trailed-triggers.ts";
-import { OrderRules } from "./order-rules.ts";
+import type { OrderRules } from "./order-rules.ts";
 import { FailedReplacements } from "../orders/failed-replacements.ts";
 import { Orders } from "../orders/orders.ts";
 import { Settlement } from "./settlement.ts";
@@ -30,6 +30,8 @@ import { invariant } from "../../contract/values/invariant.ts";
 import type { Order } from "../orders/order.ts";
 import { OrderLifecycle } from "./order-lifecycle.ts";
 import { SelfTrades } from "./self-trades.ts";
+import * as legacy from "../legacy/legacy.ts";
+import { VersionedOrderRules } from "../legacy/old-orders.ts";
 
 /** Parts of the exchange that all code for orders shares. */
 export class Trading {
@@ -57,6 +59,8 @@ export class Trading {
   readonly balances: BalanceEvents = new BalanceEvents(this);
   readonly trails: TrailedTriggers = new TrailedTriggers(this);
   readonly fork: ForkHandlers = new ForkHandlers(fork.entrance(this));
+  /** Code for earlier versions, which only this file imports. */
+  readonly legacy: typeof legacy = legacy;
   private readonly triggered = new TriggeredOrders(this);
 
   constructor(accounts: Accounts, limits: ExchangeLimits, extensions: Extensions = new Extensions()) {
@@ -72,9 +76,13 @@ export class Trading {
     this.markets = new Markets(limits, pool);
     accounts.keepAssets?.((assetId) => this.markets.usesAsset(assetId));
     this.trades = new RecentTrades(limits.tradesMax);
-    this.rules = new OrderRules(this.orders, limits, accounts, this.terms, this.markets);
+    this.rules = new VersionedOrderRules(this.orders, limits, accounts, this.terms, this.markets);
     this.settlement = new Settlement(accounts, this.terms);
-    this.events = new OrderEvents(this.hooks.customFields);
+    this.events = new OrderEvents(
+      this.hooks.customFields,
+      // @before exchange 9
+      legacy,
+    );
   }
 
   findMarket(marketId: number): Market | Rejection {

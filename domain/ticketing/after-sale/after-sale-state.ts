@@ -30,6 +30,7 @@ export const afterSaleParts: readonly StatePart<TicketingState>[] = [
     ({ office }, { accountId, provedAt }) => office.proofs.provedAt.set(accountId, provedAt),
     versions,
   ),
+  // @before ticketing 4
   mapPartOf(
     new StoredEntity("guest", { holdId: key, name: text }),
     ({ office }) => office.guests,
@@ -58,6 +59,7 @@ export const afterSaleParts: readonly StatePart<TicketingState>[] = [
     ({ office }, { ticketId, areas }) => office.tickets.entrances.set(ticketId, areas),
     { since: PRODUCTS },
   ),
+  // @before ticketing 3
   mapPartOf(
     new StoredEntity("ticketCost", {
       ticketId: key,

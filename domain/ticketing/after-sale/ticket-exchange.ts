@@ -395,6 +395,7 @@ export class TicketExchange {
       const price = setPrice ?? officePrice;
       records.notePrice(ticketId, officePrice, price);
       offers.delete(ticketId); // The offer was for the old place.
+      // @before ticketing 3
       ticketCosts.exchange(ticketId, price + ticket.fee - ticket.price);
       const formerStart = beginningOf(selected.show, ticket.choice);
       const productNumber = wanted.line?.productNumber ?? ticket.priceType;

@@ -21,7 +21,7 @@ import {
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { personOf } from "../../contract/values/personal.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
-import { BANK_JOURNAL } from "../ticketing-versions.ts";
+import { BANK_JOURNAL, BANK_TRANSFERS } from "../ticketing-versions.ts";
 
 /** The office's tables of the bank journal. */
 export class JournalBook implements JournalTables {
@@ -133,3 +133,10 @@ export const journalParts: readonly StatePart<TicketingState>[] = [
     versions,
   ),
 ];
+
+export const layoutsPart: StatePart<TicketingState> = partOf(
+  new StoredEntity("bankLayout", { age: key, layoutId: text, mapping: text }),
+  ({ office }) => Array.from(office.bank.layouts, ([layoutId, mapping], age) => ({ age, layoutId, mapping })),
+  ({ office }, { layoutId, mapping }) => office.bank.layouts.set(layoutId, mapping),
+  { since: BANK_TRANSFERS },
+);

@@ -137,6 +137,7 @@ export class InvoiceHandlers {
     this.office.retainedInvoices.delete(invoice.paymentId);
     this.publish(cancelled, context);
     this.office.documents.creditNotes(cancelled, invoice.credits.length, context);
+    // @before ticketing 6
     depositLedger.settleTransfers(invoice, context);
   }
 

@@ -42,7 +42,11 @@ export class OwedMoneyHandlers {
   /** Every list is sorted, because a snapshot changes the order of the maps. */
   onOwedMoney(query: Decoder<"OwedMoney">, context: Context): void {
     const { skipCount, isForStaff = false } = query.toObject();
-    const refunds = [...this.office.storedRefunds.list(), ...this.refundsOf(this.office.ledgerBook.open())];
+    const refunds = [
+      // @before ticketing 6
+      ...this.office.storedRefunds.list(),
+      ...this.refundsOf(this.office.ledgerBook.open()),
+    ];
     const [accounts, shows] = [this.accounts(), this.shows()];
     const page = new MoneyPage(skipCount);
     this.list.reply(context).set({
@@ -59,6 +63,7 @@ export class OwedMoneyHandlers {
   owedTo(orderId: number): Message<"OwedMoneyList">["refunds"] {
     const { storedRefunds, ledgerBook } = this.office;
     return this.named([
+      // @before ticketing 6
       ...storedRefunds.list(orderId),
       ...new MoneyPage().of(this.refundsOf(ledgerBook.of(orderId))),
     ]);

@@ -2,8 +2,6 @@ import type { Context } from "../../contract/context.ts";
 import { reject, Rejection } from "../../contract/rejection.ts";
 import { type Decoder, encoders, type Message, RejectionCode } from "../ticketing-messages.ts";
 import type { Buyer, Order } from "../orders/order-book.ts";
-import { personOf } from "../../contract/values/personal.ts";
-import { forgetGuest } from "../legacy/before-orders.ts";
 import type { Plan } from "./erasure-handlers.ts";
 import { erasedMax } from "./erasure-part.ts";
 import { contactOf, pairsIn } from "./order-keys.ts";
@@ -64,16 +62,13 @@ export class ContactHandlers {
   onForgetGuest(command: Decoder<"ForgetGuest">, context: Context): void {
     const { erasureHandlers } = this.office;
     const { name, erasesNamesakes = false, ...terms } = command.toObject();
-    const { holdIds, named } = this.salesTo(name);
+    const named = this.ordersNamed(name);
     const orderIds = named.map(({ orderId }) => orderId);
-    const count = holdIds.size + new Set([...orderIds, ...erasureHandlers.ordersWith(name)]).size;
+    const count = new Set([...orderIds, ...erasureHandlers.ordersWith(name)]).size;
     if (count > 1 && !erasesNamesakes) return context.reject(RejectionCode.NameIsShared, count);
     const plan = erasureHandlers.erase({ ...terms, orderIds, accountIds: [], value: name }, context);
     if (plan instanceof Rejection) return reject(plan, context);
-    new encoders.GuestForgotten()
-      .reply(context)
-      .set({ saleCount: holdIds.size + named.length, ...this.outcomeOf(plan) });
-    this.forgetSales(holdIds, context);
+    new encoders.GuestForgotten().reply(context).set({ saleCount: named.length, ...this.outcomeOf(plan) });
   }
 
   onContact({ accountId }: Decoder<"Contact">, context: Context): void {
@@ -108,23 +103,10 @@ export class ContactHandlers {
     this.stored.reply(context).set({ accountId, keptOrderCount, ...keptBy(plan) });
   }
 
-  /** Finds a name in the orders without a contact, and in the sales from before there were orders. */
-  protected salesTo(name: string): { readonly holdIds: Set<number>; readonly named: Order[] } {
-    const { guests, orders, contacts } = this.office;
-    const wanted = personOf(name);
-    return {
-      holdIds: new Set(
-        [...guests].filter(([, guest]) => personOf(guest) === wanted).map(([holdId]) => holdId),
-      ),
-      named: orders.withName(name).filter(({ accountId }) => !contacts.byAccount.has(accountId)),
-    };
-  }
-
-  protected forgetSales(holdIds: Set<number>, context: Context): void {
-    for (const { id, holdId } of this.office.tickets.all()) {
-      if (holdIds.size === 0) break;
-      if (holdIds.delete(holdId)) forgetGuest(this.office, id, context);
-    }
+  /** Finds a name in the orders without a contact. */
+  protected ordersNamed(name: string): Order[] {
+    const { orders, contacts } = this.office;
+    return orders.withName(name).filter(({ accountId }) => !contacts.byAccount.has(accountId));
   }
 
   /** Follows up on contacts that have expired. Their orders have copies of their own. */

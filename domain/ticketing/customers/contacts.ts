@@ -1,7 +1,7 @@
 import { key, number, StoredEntity, text } from "../../contract/services/state/stored-entity.ts";
 import { mapPartOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { IdIndex } from "../../contract/values/id-index.ts";
-import { hasPlain } from "../legacy/plain-texts.ts";
+import { hasPlain } from "./plain-texts.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { ticketingLimits } from "../ticketing-limits.ts";
 import { CONTACTS } from "../ticketing-versions.ts";

@@ -111,6 +111,7 @@ export const erasurePart = addedIn(ORDER_KEYS, {
     },
   },
   effects: {
+    // @before ticketing 9
     ReadInvoices: {
       id: 1986,
       since: GUARDED_ERASURES,

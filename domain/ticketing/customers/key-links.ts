@@ -10,7 +10,7 @@ const linksMax = 1_000;
 
 /**
  * Further keys that an erasure has to destroy, although the office no longer has what they encrypt: those of the holds for which
- * an account gave answers, and the aliases that earlier versions noted (legacy/shared-keys.ts). Links outlive shows, as the log does.
+ * an account gave answers. Earlier versions have also noted aliases (legacy/shared-keys.ts). Links outlive shows, as the log does.
  */
 export class KeyLinks {
   readonly byOwner: Map<string, readonly string[]> = new Map();

@@ -61,6 +61,7 @@ export const documentsPart = addedIn(ISSUED_DOCUMENTS, {
     },
   },
   timers: {
+    // @before ticketing 6
     DocumentsGoOn: {
       id: 1961,
       doc: "Publishes more of the invoices and credit notes from before version 6.",

@@ -84,6 +84,7 @@ export class DoorHandlers {
     // An usher sees whether a ticket is valid, not whose it is, unless the window has sold it or it names its attendee.
     const isSeller = permissions.maySell(show, context);
     const nameOf = ({ accountId, orderId, holdId }: Ticket): string => {
+      // @before ticketing 4
       if (orderId === 0) {
         return guests.get(holdId) ?? ((isSeller && contacts.byAccount.get(accountId)?.name) || "");
       }

@@ -77,8 +77,8 @@ const storedFailures = new StoredEntity("undeliveredMail", {
 type Undelivered = Unchanged<StoredIn<typeof storedFailures>>;
 
 /**
- * Emails to customers. An email is noted with the change that it is about, and forgotten when it is sent. Since
- * version 4 each one has an effect. Before, and outside of the cluster, a sender takes emails and reports the outcomes.
+ * Emails to customers. An email is noted with the change that it is about, and forgotten when it is sent. Each
+ * one has an effect; before version 4 it has none. Outside of the cluster, a sender takes emails and reports the outcomes.
  */
 export class EmailBook {
   lastId = 0;

@@ -20,7 +20,6 @@ import {
 } from "../ticketing-versions.ts";
 import { addressKey, type Buyer } from "../orders/order-book.ts";
 import { cutToBytes } from "../../contract/values/text.ts";
-import { sendTicketsToContacts } from "../legacy/before-orders.ts";
 import type { Office } from "../office/office.ts";
 import type { Hold } from "../holds/hold.ts";
 
@@ -56,6 +55,7 @@ export class EmailHandlers {
       | "emailHandlers"
       | "payments"
       | "reservationNotices"
+      | "legacy"
     >,
   ) {}
 
@@ -71,7 +71,9 @@ export class EmailHandlers {
   onSendTicketsAgain({ mail: address }: Decoder<"SendTicketsAgain">, context: Context): void {
     const { emails, orders } = this.office;
     new encoders.TicketsRequested().reply(context).mail = address;
-    if (context.version < ORDERS) return sendTicketsToContacts(this.office, address, context);
+    if (context.version < ORDERS) {
+      return this.office.legacy.sendTicketsToContacts(this.office, address, context);
+    }
     // One email, in the name of the newest order, has the tickets of all of them.
     const order = orders.get(orders.withAddress(address)[0] ?? 0);
     if (order === undefined) return;

@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import type { EventParts } from "../office/office-events.ts";
+import { type EventParts, OfficeEvents } from "../office/office-events.ts";
 import type { Show } from "../halls/show.ts";
 import { isPrepaid, paidAmong, sumOf } from "../payments/ticket-charges.ts";
 import { RefundWay, SalePhase } from "../ticketing-messages.ts";
@@ -8,10 +8,9 @@ import type { Purchase } from "../tickets/till.ts";
 import type { Repayment } from "../payments/ticket-money.ts";
 import type { RefundResult } from "../tickets/ticket-refunds.ts";
 import type { Hold } from "../holds/hold.ts";
-import { VersionedEvents } from "../legacy/versioned-events.ts";
 
 /** Publishes the changes of a command, and starts the emails and refunds that follow from them. */
-export class EmailingEvents extends VersionedEvents {
+export class EmailingEvents extends OfficeEvents {
   constructor(
     protected override readonly office: EventParts &
       Pick<

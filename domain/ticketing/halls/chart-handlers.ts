@@ -115,4 +115,4 @@ export class ChartHandlers {
 }
 
 const isOperator = ({ roles }: Context): boolean => (roles & Role.Operator) !== 0;
-const mayBuild = (context: Context): boolean => isOperator(context) || context.version >= ORGANISERS_HALLS;
+const mayBuild = (context: Context): boolean => context.version >= ORGANISERS_HALLS || isOperator(context);

@@ -44,6 +44,7 @@ export class Deposits {
   /** Lists an order's deposits, the earliest first. */
   of(orderId: number): readonly Deposit[] {
     const { ledgerBook, storedDeposits } = this.office;
+    // @before ticketing 6
     if (!ledgerBook.has(orderId)) return storedDeposits.of(orderId);
     return ledgerBook
       .of(orderId)
@@ -57,19 +58,29 @@ export class Deposits {
   }
 
   get hasPrepaid(): boolean {
-    return this.office.ledgerBook.hasPrepaid || this.office.storedDeposits.hasPrepaid;
+    // @before ticketing 6
+    if (this.office.storedDeposits.hasPrepaid) return true;
+    return this.office.ledgerBook.hasPrepaid;
   }
 
   prepaidOrdersOf(accountId: number): number[] {
     const { ledgerBook, storedDeposits } = this.office;
     const own = ledgerBook.prepaid().filter((payment) => payment.accountId === accountId);
-    return [...storedDeposits.prepaidOrdersOf(accountId), ...ordersOf(own)];
+    return [
+      // @before ticketing 6
+      ...storedDeposits.prepaidOrdersOf(accountId),
+      ...ordersOf(own),
+    ];
   }
 
   orderIds(): number[] {
     const { ledgerBook, storedDeposits } = this.office;
     const unused = ledgerBook.open().filter((payment) => ledgerBook.balanceOf(payment) > 0);
-    return [...storedDeposits.orderIds(), ...ordersOf(unused)];
+    return [
+      // @before ticketing 6
+      ...storedDeposits.orderIds(),
+      ...ordersOf(unused),
+    ];
   }
 
   all(): Deposit[] {

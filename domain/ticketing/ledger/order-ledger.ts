@@ -154,7 +154,11 @@ export class OrderLedger {
     const { deposits } = this.office;
     const usable = deposits.usableOf(orderId);
     const price = usable.length === 0 ? 0 : this.priceOf(this.holdsOf(orderId, usable[0]!.accountId));
-    return [...this.office.storedDeposits.filedOf(orderId), ...divide(usable, price).rest];
+    return [
+      // @before ticketing 6
+      ...this.office.storedDeposits.filedOf(orderId),
+      ...divide(usable, price).rest,
+    ];
   }
 
   hasRoom(orderId: number): boolean {
@@ -194,7 +198,8 @@ export class OrderLedger {
     const isLate = isEnough && holds === undefined;
     if (isLate) invoiceHandlers.cancel({ ...invoice, reference }, context, PaymentStatus.Refunded);
     if (isEnough) records.payments.delete(invoice.paymentId);
-    else if (!isOpen(invoice)) this.office.depositLedger.settleTransfers(invoice, context);
+    // @before ticketing 6
+    if (!isEnough && !isOpen(invoice)) this.office.depositLedger.settleTransfers(invoice, context);
     const isForDebt = !isOpen(invoice) && context.version >= PAYMENT_LEDGER;
     this.emailBuyer(paid, holds !== undefined || isForDebt, context);
     return isLate;
@@ -249,8 +254,9 @@ export class OrderLedger {
   releasePrepaid(deposit: Deposit, context: Context): void {
     const { ledgerBook, depositLedger, receipts, timeline } = this.office;
     const { ledgerId, assetId, amount } = deposit;
+    // @before ticketing 6
     if (ledgerId === undefined) return depositLedger.payBack(deposit, PaymentWay.Prepaid, context);
-    ledgerBook.increase({ ledgerId }, "repaidAmount", amount);
+    ledgerBook.increase({ ledgerId: deposit.ledgerId! }, "repaidAmount", amount);
     receipts.deposit(deposit, true, context);
     timeline.note(deposit, OrderStep.RefundPaid, { assetId, amount }, context);
   }

@@ -67,7 +67,11 @@ export class RefundAccounts {
   release({ iban }: Pick<PayerAccount, "iban"> & Partial<PayerAccount>, context: Context): void {
     if (iban === "" || this.office.ledgerBook.hasAccount(iban) || this.office.bank.hasAccount(iban)) return;
     const person = personOf(iban);
-    const users = [...this.byOrder.values(), ...this.office.transfers.open.values()];
+    const users = [
+      ...this.byOrder.values(),
+      // @before ticketing 6
+      ...this.office.transfers.open.values(),
+    ];
     if (!users.some((each) => personOf(each.iban) === person)) context.erase?.(iban);
   }
 }

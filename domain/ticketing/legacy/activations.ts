@@ -52,10 +52,5 @@ export function takeOverOpenWork(office: Office, context: Context): void {
     const open = [...payments.open.values()].filter(isCardPayment);
     for (const { paymentId } of open) office.paymentChecks.start(paymentId, context);
   }
-  if (version === GUARDED_ERASURES) {
-    office.archivedInvoices.migrate(context);
-    // Without an order or invoice so far, no archived one shares a key. The first noted key is too high a bound: a rejected
-    // command may have made a lookup key before it.
-    if (office.orders.lastId === 0 && payments.lastPaymentId === 0) office.orderKeys.firstNumber = 1;
-  }
+  if (version === GUARDED_ERASURES) office.archivedInvoices.migrate(context);
 }

@@ -1,7 +1,6 @@
 // Before version 4 there were no orders: the window noted names by hold, and emails went to the contact of an account.
 import type { Context } from "../../contract/context.ts";
 import type { Office } from "../office/office.ts";
-import { ORDERS } from "../ticketing-versions.ts";
 import type { RefundResult } from "../tickets/ticket-refunds.ts";
 import { RefundWay } from "../ticketing-messages.ts";
 import type { Hold } from "../holds/hold.ts";
@@ -16,7 +15,7 @@ export function nameGuest(
   name: string,
   context: Context,
 ): void {
-  if (name === "" || context.version >= ORDERS) return;
+  if (name === "") return;
   const { guests, events } = office;
   guests.set(hold.id, name);
   events.guest(hold.accountId, hold.id, name, context);

@@ -3,20 +3,22 @@
  * no key.
  */
 import type { Context } from "../../contract/context.ts";
-import { lookupNumberOf } from "../../contract/values/personal.ts";
+import { lookupNumberOf, personOf } from "../../contract/values/personal.ts";
 import { ContactHandlers } from "../customers/contact-handlers.ts";
 import { contactOf } from "../customers/order-keys.ts";
 import type { Order } from "../orders/order-book.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
 import { GUARDED_ERASURES } from "../ticketing-versions.ts";
+import { forgetGuest } from "./before-orders.ts";
 
 export class SeparateErasures extends ContactHandlers {
   override onStoreContact(command: Decoder<"StoreContact">, context: Context): void {
+    if (context.version >= GUARDED_ERASURES) return super.onStoreContact(command, context);
     const { accountId, ...contact } = command.toObject();
     const { permissions, contacts, orders, placement, events, customFieldHandlers } = this.office;
     const isErasure =
       contact.name === "" && contact.mail === "" && permissions.mayRead(accountId, context) === 0;
-    if (context.version >= GUARDED_ERASURES || !isErasure) return super.onStoreContact(command, context);
+    if (!isErasure) return super.onStoreContact(command, context);
     this.noteKeys(accountId, contact, context);
     const forgotten = contacts.store(accountId, contact, context.now);
     new encoders.ContactStored().reply(context).accountId = accountId;
@@ -41,16 +43,23 @@ export class SeparateErasures extends ContactHandlers {
   override onForgetGuest(command: Decoder<"ForgetGuest">, context: Context): void {
     if (context.version >= GUARDED_ERASURES) return super.onForgetGuest(command, context);
     const { name } = command;
-    const { holdIds, named } = this.salesTo(name);
+    const named = this.ordersNamed(name);
+    // The sales from before there were orders.
+    const sales = [...this.office.guests].filter(([, guest]) => personOf(guest) === personOf(name));
+    const holdIds = new Set(sales.map(([holdId]) => holdId));
     new encoders.GuestForgotten()
       .reply(context)
       .set({ saleCount: holdIds.size + named.length, keptInvoices: [] });
     this.office.erasureHandlers.eraseBuyers(named, context);
     this.destroyKeys(name, named, [], context);
-    this.forgetSales(holdIds, context);
+    for (const { id, holdId } of this.office.tickets.all()) {
+      if (holdIds.size === 0) break;
+      if (holdIds.delete(holdId)) forgetGuest(this.office, id, context);
+    }
   }
 
   /** @returns the accounts with that contact */
+  // @before ticketing 9
   protected forgetContacts(mail: string, context: Context): number[] {
     const accountIds = this.office.contacts.accountsOf(mail);
     for (const accountId of accountIds) this.office.erasureHandlers.eraseContact(accountId, context);
@@ -58,6 +67,7 @@ export class SeparateErasures extends ContactHandlers {
   }
 
   /** Destroys the keys of an erased guest, also if nothing of them is in memory. */
+  // @before ticketing 9
   protected destroyKeys(
     value: string,
     orders: readonly Order[],

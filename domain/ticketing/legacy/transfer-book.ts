@@ -75,6 +75,10 @@ export class TransferBook {
     else this.expected.delete(paymentId);
   }
 
+  keepExpected(isKept: (paymentId: number) => boolean): void {
+    for (const paymentId of this.expected.keys()) if (!isKept(paymentId)) this.expected.delete(paymentId);
+  }
+
   clear(): void {
     for (const map of [this.open, this.marks, this.byContent]) map.clear();
   }
@@ -89,7 +93,7 @@ export class TransferBook {
 
 const versions = { since: BANK_TRANSFERS };
 
-export const bankParts: readonly StatePart<TicketingState>[] = [
+export const transferParts: readonly StatePart<TicketingState>[] = [
   partOf(
     storedMarks,
     ({ office }) => office.transfers.marks.values(),
@@ -102,17 +106,11 @@ export const bankParts: readonly StatePart<TicketingState>[] = [
     ({ office }, transfer) => office.transfers.open.set(transfer.transferId, transfer),
     versions,
   ),
-  partOf(
-    new StoredEntity("bankLayout", { age: key, layoutId: text, mapping: text }),
-    ({ office }) =>
-      Array.from(office.bank.layouts, ([layoutId, mapping], age) => ({ age, layoutId, mapping })),
-    ({ office }, { layoutId, mapping }) => office.bank.layouts.set(layoutId, mapping),
-    versions,
-  ),
-  partOf(
-    new StoredEntity("expectedTransfer", { paymentId: key, amount: number }),
-    ({ office }) => Array.from(office.transfers.expected, ([paymentId, amount]) => ({ paymentId, amount })),
-    ({ office }, { paymentId, amount }) => office.transfers.expect(paymentId, amount),
-    { since: ORDER_LEDGER },
-  ),
 ];
+
+export const expectedPart: StatePart<TicketingState> = partOf(
+  new StoredEntity("expectedTransfer", { paymentId: key, amount: number }),
+  ({ office }) => Array.from(office.transfers.expected, ([paymentId, amount]) => ({ paymentId, amount })),
+  ({ office }, { paymentId, amount }) => office.transfers.expect(paymentId, amount),
+  { since: ORDER_LEDGER },
+);

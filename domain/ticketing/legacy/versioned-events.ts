@@ -10,7 +10,8 @@ import {
 } from "../ticketing-versions.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
 import type { Context } from "../../contract/context.ts";
-import { type MoneyFlow, OfficeEvents } from "../office/office-events.ts";
+import { EmailingEvents } from "../emails/emailing-events.ts";
+import type { MoneyFlow } from "../office/office-events.ts";
 import type { OrderCredit } from "../payments/payment-book.ts";
 import type { Purchase } from "../tickets/till.ts";
 import type { RefundResult } from "../tickets/ticket-refunds.ts";
@@ -20,7 +21,7 @@ import { publishRefundThroughHolder } from "./account-money.ts";
 import { sharesWithFeesFirst } from "./before-ledger.ts";
 import type { ProductChoice } from "../products/product.ts";
 
-export class VersionedEvents extends OfficeEvents {
+export class VersionedEvents extends EmailingEvents {
   override guest(accountId: number, holdId: number | undefined, name: string, context: Context): void {
     if (context.version >= GUEST_NAMES) super.guest(accountId, holdId, name, context);
   }

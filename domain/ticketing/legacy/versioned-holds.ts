@@ -69,7 +69,8 @@ export class VersionedHoldChecks extends HoldChecks {
   }
 
   override partySize(count: number, context: Context): Rejection | undefined {
-    return checkFirstPartySize(count, context) ?? super.partySize(count, context);
+    if (context.version >= LARGER_VENUES) return super.partySize(count, context);
+    return checkFirstPartySize(count) ?? super.partySize(count, context);
   }
 
   override limitAtPayment(show: Show, buyer: Buyer, count: number, context: Context): Rejection | undefined {
@@ -102,8 +103,9 @@ export class VersionedHoldChecks extends HoldChecks {
 
   /** The rejection disclosed the owner of the hold. */
   override pending(holdId: number, context: Context): PendingHold | Rejection {
+    if (context.version >= DISCREET_REJECTIONS) return super.pending(holdId, context);
     const { holds, permissions } = this.office;
-    const hold = context.version < DISCREET_REJECTIONS ? holds.get(holdId) : undefined;
+    const hold = holds.get(holdId);
     return (hold && permissions.checkOwner(hold.accountId, context)) ?? super.pending(holdId, context);
   }
 
@@ -123,9 +125,8 @@ export class VersionedHoldChecks extends HoldChecks {
   }
 }
 
-export function checkFirstPartySize(count: number, { version }: Context): Rejection | undefined {
-  const isTooLarge = version < LARGER_VENUES && count > seatsPerHoldMaxAtFirst;
-  return isTooLarge ? new Rejection(RejectionCode.CountOutOfRange, count) : undefined;
+export function checkFirstPartySize(count: number): Rejection | undefined {
+  return count > seatsPerHoldMaxAtFirst ? new Rejection(RejectionCode.CountOutOfRange, count) : undefined;
 }
 
 export class VersionedHoldLifecycle extends HoldLifecycle {
@@ -141,7 +142,8 @@ export class VersionedHoldLifecycle extends HoldLifecycle {
   }
 
   override place(show: Show, buyer: Buyer, places: Places, context: Context): HoldResult {
-    return withStoredTime(super.place(show, buyer, places, context), context);
+    if (context.version >= REPEATED_HOLDS_LIMITED) return super.place(show, buyer, places, context);
+    return withStoredTime(super.place(show, buyer, places, context));
   }
 
   override extendHold(holdId: number, context: Context): PendingHold | Rejection {
@@ -172,15 +174,16 @@ function givesUpSeatsIn(version: number, hold: Hold, payments: PaymentBook): boo
 }
 
 /** The snapshots of version 1 have no `placedAt`, so it has to stay 0. */
-function withStoredTime(result: HoldResult, { version }: Context): HoldResult {
-  if (version < REPEATED_HOLDS_LIMITED) result.hold.placedAt = 0;
+function withStoredTime(result: HoldResult): HoldResult {
+  result.hold.placedAt = 0;
   return result;
 }
 
 export class VersionedHoldChanges extends HoldChanges {
   override exchangeSeats(holdId: number, seats: Int32Array, context: Context): HoldResult | Rejection {
+    if (context.version >= REPEATED_HOLDS_LIMITED) return super.exchangeSeats(holdId, seats, context);
     const result = super.exchangeSeats(holdId, seats, context);
-    return result instanceof Rejection ? result : withStoredTime(result, context);
+    return result instanceof Rejection ? result : withStoredTime(result);
   }
 
   protected override checkSale(

@@ -17,7 +17,7 @@ import { Checkouts, type Split } from "../payments/checkouts.ts";
 import type { Context } from "../../contract/context.ts";
 import type { Deposit } from "../ledger/deposits.ts";
 import { type DueRefund, type PaidPlaces, type Payment, subjectOf } from "../payments/payment-book.ts";
-import { EmailingEvents } from "../emails/emailing-events.ts";
+import { VersionedEvents } from "./versioned-events.ts";
 import type { Hold } from "../holds/hold.ts";
 import { OrderHandlers } from "../orders/order-handlers.ts";
 import { OrderLedger, type Received, type Unpaid } from "../ledger/order-ledger.ts";
@@ -85,7 +85,7 @@ export class VersionedReservationNotices extends ReservationNotices {
   }
 }
 
-export class VersionedEmailingEvents extends EmailingEvents {
+export class VersionedEmailingEvents extends VersionedEvents {
   protected override followUpRepayment(show: Show, repayment: Repayment, context: Context): void {
     if (context.version >= ORDER_LEDGER) super.followUpRepayment(show, repayment, context);
   }
@@ -127,10 +127,11 @@ export class VersionedOrderLedger extends OrderLedger {
 
   /** Tickets noted no shares if one payment from outside had bought them. */
   protected override issue(hold: Hold, paid: readonly Deposit[], context: Context): Purchase {
+    if (context.version >= PAYMENT_LEDGER) return super.issue(hold, paid, context);
     const [{ way, paymentId }] = paid;
     const isAlike = (each: Deposit): boolean =>
       !isPrepaid(each) && each.way === way && each.paymentId === paymentId;
-    if (context.version >= PAYMENT_LEDGER || !paid.every(isAlike)) return super.issue(hold, paid, context);
+    if (!paid.every(isAlike)) return super.issue(hold, paid, context);
     return this.office.till.sellOutside(hold, paymentId, way === RefundWay.Terminal, context);
   }
 }

@@ -10,10 +10,11 @@ import type { ExchangeSettlement } from "../after-sale/exchange-settlement.ts";
 import type { Hold } from "../holds/hold.ts";
 import {
   KEPT_AMOUNTS,
+  LARGER_VENUES,
   LATE_SCANS,
   NO_REFUNDS_INSIDE,
-  ORDER_LEDGER,
   ORDERS,
+  ORDER_LEDGER,
   PAYMENT_LEDGER,
   REFUND_METHODS,
   RESALE_CAPS,
@@ -36,13 +37,10 @@ import { checkFirstPartySize } from "./versioned-holds.ts";
 import { payResale, refundThroughHolder, settleThroughHolder } from "./account-money.ts";
 import { storeRefunds } from "./stored-refunds.ts";
 
-/** Returns the time to note in a ticket: none before the version whose snapshots have it. */
-const ticketTime = ({ now, version }: Context): number => (version >= LATE_SCANS ? now : 0);
-
 export class VersionedTill extends Till {
   override issueTickets(hold: Hold, context: Context): Purchase {
     const purchase = super.issueTickets(hold, context);
-    if (context.version >= Math.max(LATE_SCANS, ORDERS)) return purchase;
+    if (context.version >= LATE_SCANS && context.version >= ORDERS) return purchase;
     for (const ticket of this.office.tickets.all(purchase.firstTicketId - 1)) {
       ticket.soldAt = 0;
       ticket.isSubscription = false;
@@ -53,7 +51,8 @@ export class VersionedTill extends Till {
 
 export class VersionedTicketRefunds extends TicketRefunds {
   override refundTickets(firstTicketId: number, count: number, context: Context): RefundResult | Rejection {
-    return checkFirstPartySize(count, context) ?? super.refundTickets(firstTicketId, count, context);
+    if (context.version >= LARGER_VENUES) return super.refundTickets(firstTicketId, count, context);
+    return checkFirstPartySize(count) ?? super.refundTickets(firstTicketId, count, context);
   }
 
   /** Guests that were inside got a refund too, and a cancelled show changed nothing about the fees. */
@@ -72,17 +71,19 @@ export class VersionedTicketRefunds extends TicketRefunds {
     terms: RefundTerms,
     context: Context,
   ): RefundedMoney | Rejection {
+    if (context.version >= ORDER_LEDGER) return super.payBack(show, ticketIds, terms, context);
     if (context.version < REFUND_METHODS) return refundThroughHolder(this.office, ticketIds, terms);
     const money = super.payBack(show, ticketIds, terms, context);
-    if (money instanceof Rejection || context.version >= ORDER_LEDGER) return money;
+    if (money instanceof Rejection) return money;
     return { ...money, method: this.office.tickets.known(ticketIds[0]).refundMethod };
   }
 
   protected override cancelTickets(refund: RefundResult, context: Context): void {
+    if (context.version >= LATE_SCANS) return super.cancelTickets(refund, context);
     super.cancelTickets(refund, context);
     for (const { ticketId } of refund.tickets) {
       const ticket = this.office.tickets.known(ticketId);
-      ticket.voidedAt = ticketTime(context);
+      ticket.voidedAt = 0;
       if (context.version < KEPT_AMOUNTS) ticket.keptAmount = 0;
     }
   }
@@ -122,9 +123,10 @@ export class VersionedAfterSaleHandlers extends AfterSaleHandlers {
     price: number,
     context: Context,
   ): void {
-    super.transfer(ticketId, keepingExemption(buyer, context), orderId, price, context);
+    if (context.version >= STRICT_LIMITS) return super.transfer(ticketId, buyer, orderId, price, context);
+    super.transfer(ticketId, keepingExemption(buyer), orderId, price, context);
     const ticket = this.office.tickets.known(ticketId);
-    ticket.voidedAt = ticketTime(context);
+    if (context.version < LATE_SCANS) ticket.voidedAt = 0;
     if (context.version < RESALE_CAPS) ticket.resaleDiscount = 0;
   }
 
@@ -159,11 +161,12 @@ export class VersionedTicketExchange extends TicketExchange {
     settlement: ExchangeSettlement,
     context: Context,
   ): void {
-    super.move(priced, keepingExemption(buyer, context), settlement, context);
+    if (context.version >= STRICT_LIMITS) return super.move(priced, buyer, settlement, context);
+    super.move(priced, keepingExemption(buyer), settlement, context);
   }
 }
 
 /** A ticket of the office stayed exempt from the limit whoever moved it, as it does today when the venue moves it. */
-function keepingExemption(buyer: Buyer, { version }: Context): Buyer {
-  return version < STRICT_LIMITS ? { ...buyer, isForVenue: true } : buyer;
+function keepingExemption(buyer: Buyer): Buyer {
+  return { ...buyer, isForVenue: true };
 }

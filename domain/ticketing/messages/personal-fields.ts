@@ -1,6 +1,8 @@
 import type { VariableField } from "../../contract/contract.ts";
 import { personal, utf8 } from "../../contract/fields.ts";
-import { PERSONAL_DATA as since } from "../ticketing-versions.ts";
+import { PERSONAL_DATA } from "../ticketing-versions.ts";
+
+const since = PERSONAL_DATA;
 
 // Personal data of guests. Handlers see tokens in their place.
 

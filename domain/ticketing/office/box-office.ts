@@ -1,14 +1,12 @@
 import type { Accounts } from "../../accounts/accounts.ts";
 import { Extensions } from "../../contract/services/extensions/extensions.ts";
 import { JournalBook } from "../bank/journal-book.ts";
-import { TransferBook } from "../legacy/transfer-book.ts";
 import type { Catalogue } from "../halls/catalogue.ts";
 import type { TicketingLimits } from "../ticketing-limits.ts";
 import type { Show } from "../halls/show.ts";
 import { HoldTable } from "../holds/hold-table.ts";
 import { TicketTable } from "../tickets/ticket-table.ts";
 import { PaymentBook } from "../payments/payment-book.ts";
-import { TicketCosts } from "../legacy/ticket-costs.ts";
 import { TicketCharges } from "../payments/ticket-charges.ts";
 import type { Series } from "../series/series-handlers.ts";
 import { SiteContent } from "../site/site-content.ts";
@@ -26,12 +24,12 @@ import { VenueSettings } from "../site/venue-settings.ts";
 import { LedgerBook } from "../ledger/ledger-book.ts";
 import type { RefundFile } from "../ledger/refund-files.ts";
 import { DueRefunds } from "../ledger/due-refunds.ts";
-import { StoredDeposits } from "../legacy/stored-deposits.ts";
 import type { LetterheadRequest } from "../documents/document-issuer.ts";
 import { AnswerBook } from "../attendees/answer-book.ts";
+import type { Office } from "./office.ts";
 
 /** State of shows, holds and tickets: the tables that snapshots store, without the handlers that work on them. */
-export class BoxOffice {
+export abstract class BoxOffice {
   readonly shows: ReadonlyMap<number, Show>;
   readonly limits: TicketingLimits;
   readonly holds: HoldTable;
@@ -42,15 +40,19 @@ export class BoxOffice {
   readonly refundFiles: Map<number, RefundFile> = new Map();
   readonly deposits: Deposits = new Deposits(this);
   readonly dueRefunds: DueRefunds = new DueRefunds(this);
-  readonly storedDeposits: StoredDeposits = new StoredDeposits();
+  // @before ticketing 6
+  abstract readonly storedDeposits: Office["storedDeposits"];
   readonly refundAccounts: RefundAccounts = new RefundAccounts(this);
   readonly bank: JournalBook = new JournalBook();
-  readonly transfers: TransferBook;
+  // @before ticketing 6
+  abstract readonly transfers: Office["transfers"];
   /** Names of guests without an account, by the hold that was sold to them. Orders have them since version 4. */
+  // @before ticketing 4
   readonly guests: Map<number, string> = new Map();
   /** Prices at which holders offer their tickets. */
   readonly offers: Map<number, number> = new Map();
-  readonly ticketCosts: TicketCosts = new TicketCosts();
+  // @before ticketing 3
+  abstract readonly ticketCosts: Office["ticketCosts"];
   readonly charges: TicketCharges;
   readonly series: Map<number, Series> = new Map();
   readonly site: SiteContent = new SiteContent();
@@ -73,7 +75,6 @@ export class BoxOffice {
     this.shows = catalogue.shows;
     this.limits = catalogue.limits;
     this.holds = new HoldTable(this.limits.holdsMax, this.shows);
-    this.transfers = new TransferBook(this.limits.knownTransfersMax);
     this.contacts = new Contacts(this.limits.contactsMax);
     this.emails = new EmailBook(this.limits.waitingEmailsMax, this.limits);
     this.charges = new TicketCharges(this);

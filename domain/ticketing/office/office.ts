@@ -33,7 +33,7 @@ import type { Permissions } from "./permissions.ts";
 import type { PaymentHandlers } from "../payments/payment-handlers.ts";
 import type { Checkouts } from "../payments/checkouts.ts";
 import type { PaymentChecks } from "../payments/payment-checks.ts";
-import { EmailClaims } from "../legacy/email-claims.ts";
+import { EmailClaims } from "../emails/email-claims.ts";
 import { PaymentPolling } from "../legacy/payment-polling.ts";
 import { LateReversals } from "../payments/late-reversals.ts";
 import type { RefundHandlers } from "../payments/refund-handlers.ts";
@@ -62,7 +62,7 @@ import type { OrderHandlers } from "../orders/order-handlers.ts";
 import { OrderMigration } from "../legacy/order-migration.ts";
 import type { OrderPlacement } from "../orders/order-placement.ts";
 import { OrderTimeline } from "../orders/order-timeline.ts";
-import { PlainDataHandlers } from "../legacy/plain-data-handlers.ts";
+import { PlainDataHandlers } from "../customers/plain-data-handlers.ts";
 import { LedgerAssignments } from "../legacy/assignments.ts";
 import { Prepayments } from "../ledger/prepayments.ts";
 import type { OrderLedger } from "../ledger/order-ledger.ts";
@@ -112,6 +112,10 @@ import { SubscriptionDiscounts } from "../series/subscription-discounts.ts";
 import { ReservationChanges } from "../orders/reservation-changes.ts";
 import { ProductHandlers } from "../products/product-handlers.ts";
 import { AttendeeHandlers } from "../attendees/attendee-handlers.ts";
+import * as legacy from "../legacy/legacy.ts";
+import { StoredDeposits } from "../legacy/stored-deposits.ts";
+import { TicketCosts } from "../legacy/ticket-costs.ts";
+import { TransferBook } from "../legacy/transfer-book.ts";
 
 /**
  * The ticket office: its state, and every object that works on it.
@@ -119,7 +123,7 @@ import { AttendeeHandlers } from "../attendees/attendee-handlers.ts";
  * Each object gets the whole office, and declares the members that it uses as `Pick<Office, …>`. A constructor may
  * read only the state and the members above its own, because the others do not exist yet.
  *
- * A member's type has today's rules. Its `Versioned…` subclass in legacy/ adds what the logs of earlier versions need.
+ * Only this file imports legacy/, whose `Versioned…` subclasses add to a member's rules what the logs of earlier versions need.
  */
 export class Office extends BoxOffice {
   // Rules that several handlers share.
@@ -193,22 +197,38 @@ export class Office extends BoxOffice {
   readonly incoming: IncomingPayments = new IncomingPayments(this);
   readonly ledgerHandlers: LedgerHandlers = new LedgerHandlers(this);
   readonly refundFileHandlers: RefundFileHandlers = new RefundFileHandlers(this);
+  readonly emailClaims: EmailClaims = new EmailClaims(this);
+  readonly plainDataHandlers: PlainDataHandlers = new PlainDataHandlers(this);
   readonly queries: TicketingQueries = new TicketingQueries(this);
 
   /** Not among the office's handlers: it is a service of its own. */
   readonly fork: ForkHandlers = new ForkHandlers(fork.entrance(this));
 
-  // Handlers for the logs and data of earlier versions.
+  // State and handlers for the logs and data of earlier versions.
+  readonly legacy: typeof legacy = legacy;
+  // @before ticketing 3
+  readonly ticketCosts: TicketCosts = new TicketCosts();
+  // @before ticketing 6
+  readonly storedDeposits: StoredDeposits = new StoredDeposits();
+  // @before ticketing 6
+  readonly transfers: TransferBook = new TransferBook(this.limits.knownTransfersMax);
+  // @before ticketing 6
   readonly depositLedger: DepositLedger = new DepositLedger(this);
+  // @before ticketing 6
   readonly storedRefunds: StoredRefunds = new StoredRefunds(this);
-  readonly emailClaims: EmailClaims = new EmailClaims(this);
+  // @before ticketing 4
   readonly orderMigration: OrderMigration = new OrderMigration(this);
+  // @before ticketing 6
   readonly documentMigration: DocumentMigration = new DocumentMigration(this);
+  // @before ticketing 9
   readonly archivedInvoices: ArchivedInvoices = new ArchivedInvoices(this);
-  readonly plainDataHandlers: PlainDataHandlers = new PlainDataHandlers(this);
+  // @before ticketing 5
   readonly paymentPolling: PaymentPolling = new PaymentPolling(this);
+  // @before ticketing 6
   readonly assignments: LedgerAssignments = new LedgerAssignments(this);
+  // @before ticketing 6
   readonly formerTransfers: FormerTransfers = new FormerTransfers(this);
+  // @before ticketing 5
   readonly promisedParts: PromisedParts = new PromisedParts(this);
 }
 

@@ -8,7 +8,7 @@ import {
   type Unchanged,
 } from "../../contract/services/state/stored-entity.ts";
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
-import { hasPlain } from "../legacy/plain-texts.ts";
+import { hasPlain } from "../customers/plain-texts.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { ORDERS } from "../ticketing-versions.ts";
 import { IdIndex } from "../../contract/values/id-index.ts";

@@ -205,6 +205,7 @@ export const ordersPart = addedIn(ORDERS, {
       key: "the customer's account",
       fields: {},
     },
+    // @before ticketing 4
     OrdersGoOn: {
       id: 405,
       doc: "Publishes more of the orders that the activation of version 4 made of earlier purchases.",

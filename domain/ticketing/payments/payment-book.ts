@@ -202,7 +202,7 @@ const storedRefunds = new StoredEntity("refund", {
 });
 export type DueRefund = Readonly<StoredIn<typeof storedRefunds>>;
 
-/** The reason of a refund, which is noted since version 4. */
+/** The reason of a refund; not noted before version 4. */
 export type RefundSubject = Pick<DueRefund, "orderId" | "showId">;
 const noSubject: RefundSubject = { orderId: 0, showId: 0 };
 
@@ -235,7 +235,7 @@ export class PaymentBook {
   lastRefundId = 0;
   readonly receiptNumbers: NumberSeries = new NumberSeries();
   readonly invoiceNumbers: NumberSeries = new NumberSeries();
-  /** Empty since version 6, where each payment in the ledger has its refunds. `DueRefunds` reads both. */
+  /** Empty while each payment in the ledger has its refunds. `DueRefunds` reads both. */
   readonly refunds: Map<number, DueRefund> = new Map();
   readonly reversals: Reversals = new Reversals();
   readonly past: PastCharges = new PastCharges();

@@ -10,12 +10,11 @@ import {
   RejectionCode,
   SalePhase,
 } from "../ticketing-messages.ts";
-import { GUARDED_ERASURES } from "../ticketing-versions.ts";
+import { GUARDED_ERASURES, ORDERS } from "../ticketing-versions.ts";
 import { checkOnePayer, checkPurchase } from "./held-together.ts";
 import { isCaptured, isCardPayment, isOpen, isSettledBy, type Payment } from "./payment-book.ts";
 import { noExtras } from "../extensions/extension-records.ts";
 import { nameIn } from "../orders/order-placement.ts";
-import { nameGuest } from "../legacy/before-orders.ts";
 import type { Split } from "./checkouts.ts";
 import type { Office } from "../office/office.ts";
 import type { Purchase } from "../tickets/till.ts";
@@ -65,6 +64,7 @@ export class PaymentHandlers {
       | "checkouts"
       | "dueRefunds"
       | "retainedInvoices"
+      | "legacy"
     >,
   ) {}
 
@@ -110,7 +110,7 @@ export class PaymentHandlers {
     for (const sold of holdIds) {
       const hold = holds.known(sold);
       const purchase = this.sell(hold, 0, isByCard, context);
-      nameGuest(this.office, hold, guestName, context);
+      if (context.version < ORDERS) this.office.legacy.nameGuest(this.office, hold, guestName, context);
       amount += purchase.amount;
       ticketCount += purchase.ticketCount;
       orderId = purchase.orderId;
@@ -297,7 +297,9 @@ export class PaymentHandlers {
       for (const hold of holds) {
         placement.assign(hold, orderId);
         this.sell(hold, paymentId, false, context);
-        nameGuest(this.office, hold, nameIn(payment.recipient), context);
+        if (context.version < ORDERS) {
+          this.office.legacy.nameGuest(this.office, hold, nameIn(payment.recipient), context);
+        }
       }
     }
     const firstTicketId = holds[0].firstTicketId;

@@ -169,6 +169,7 @@ export const paymentsPart = addedIn(2, {
       fields: { paymentId, pauseUs, isLast: bool("true if the payment has an outcome already") },
       result: { isWatched },
     },
+    // @before ticketing 5
     CheckPayments: {
       id: 368,
       since: PAYMENT_CHECKS,
@@ -185,6 +186,7 @@ export const paymentsPart = addedIn(2, {
       key: "the payment's id",
       fields: { paymentId, pauseUs },
     },
+    // @before ticketing 5
     PaymentsGoOn: {
       id: 369,
       since: PAYMENT_CHECKS,

@@ -99,7 +99,7 @@ export function payingAccountOf(charge: Charge): number {
  * place and each resale adds one, so that every holder gets its money back by the method of its payment.
  */
 export class TicketCharges {
-  /** Before version 6, tickets with more than the charge in their columns. Since then, the ledger has their shares. */
+  /** Tickets with more than the charge in their columns, unless the ledger has their shares; it has none before version 6. */
   readonly byTicket: Map<number, readonly Charge[]> = new Map();
 
   constructor(
@@ -231,12 +231,14 @@ export class TicketCharges {
     const { refundMethod: way, paymentId, accountId, orderId, price } = tickets.known(ticketId);
     const reference = payments.get(paymentId)?.reference ?? "";
     const charge = { way, accountId, paymentId, reference, amount: price, orderId };
-    const cost = ticketCosts.byTicket.get(ticketId);
-    if (cost === undefined || way !== RefundWay.Account) return [charge];
-    // The ticket was resold before version 3.
-    const losses = cost.losses.map((loss) => ({ ...charge, ...loss }));
-    const own = { ...charge, amount: Math.min(cost.paidAmount, charge.amount) };
-    return divide([own, ...losses.toReversed()], charge.amount).taken.toReversed();
+    // @before ticketing 3
+    if (way === RefundWay.Account && ticketCosts.byTicket.has(ticketId)) {
+      const cost = ticketCosts.byTicket.get(ticketId)!;
+      const losses = cost.losses.map((loss) => ({ ...charge, ...loss }));
+      const own = { ...charge, amount: Math.min(cost.paidAmount, charge.amount) };
+      return divide([own, ...losses.toReversed()], charge.amount).taken.toReversed();
+    }
+    return [charge];
   }
 }
 

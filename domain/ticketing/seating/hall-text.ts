@@ -79,16 +79,13 @@ class HallReader {
   readonly sections: (GeneralAdmissionPlan | SeatedSectionPlan)[] = [];
   /** Line number of each section, from 0. */
   private readonly lines: number[] = [];
-  private readonly version: number;
   /** Rows of the last section; undefined for a general-admission area. */
   private rows: RowPlan[] | undefined;
   private category = 1;
   private seatsLeft = ticketingLimits.seatsPerChartMax;
   private y = firstRowAt - sectionGap;
 
-  constructor(version: number) {
-    this.version = version;
-  }
+  constructor(private readonly version: number) {}
 
   /** Reads one line. @returns true if the line is clear */
   read(written: string, at: number): boolean {

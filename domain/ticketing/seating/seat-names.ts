@@ -1,6 +1,6 @@
 import { Rejection } from "../../contract/rejection.ts";
 import type { Chart } from "../halls/chart.ts";
-import { readSingleNames } from "../legacy/old-seating.ts";
+import { readSingleNames } from "./single-names.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { SEAT_RANGES } from "../ticketing-versions.ts";

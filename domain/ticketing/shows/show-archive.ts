@@ -1,9 +1,8 @@
 import type { Context } from "../../contract/context.ts";
-import { forgetGuest } from "../legacy/before-orders.ts";
 import { leaveSeries } from "../series/series-handlers.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, SalePhase } from "../ticketing-messages.ts";
-import { ARCHIVED_SHOWS, ISSUED_DOCUMENTS, REFUND_METHODS } from "../ticketing-versions.ts";
+import { ARCHIVED_SHOWS, ISSUED_DOCUMENTS, ORDERS, REFUND_METHODS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
 import { archivePayments } from "../ledger/ledger-archive.ts";
 
@@ -54,6 +53,7 @@ export class ShowArchive {
       | "refundFiles"
       | "lateReversals"
       | "answers"
+      | "legacy"
     >,
   ) {}
 
@@ -124,10 +124,11 @@ export class ShowArchive {
     let soldCount = 0;
     for (const { id, isValid } of tickets.of("showId", showId)) {
       if (isValid) soldCount++;
-      forgetGuest(this.office, id, context);
+      if (context.version < ORDERS) this.office.legacy.forgetGuest(this.office, id, context);
       this.office.customFieldHandlers.leave(show, id, context);
       this.office.answers.eraseTicket(id, context);
       offers.delete(id);
+      // @before ticketing 3
       ticketCosts.byTicket.delete(id);
       charges.forget(id);
       tickets.forget(id);
@@ -140,8 +141,8 @@ export class ShowArchive {
       return context.version >= ISSUED_DOCUMENTS && showIds.some((id) => catalogue.shows.has(id));
     });
     this.office.lateReversals.leave(show, cardCharges, forgotten, context);
-    const { expected } = this.office.transfers;
-    for (const paymentId of expected.keys()) if (!payments.isInvoice(paymentId)) expected.delete(paymentId);
+    // @before ticketing 6
+    this.office.transfers.keepExpected((paymentId) => payments.isInvoice(paymentId));
     this.office.settings.bands.delete(showId);
     this.office.placement.retire(catalogue.shows, context);
     archivePayments(this.office, context);

@@ -53,15 +53,13 @@ export class Takings {
     this.paidAmount += price;
     this.feeAmount += fee;
     this.taxAmount += taxIn(price, show.taxOf(ticket.priceType));
+    for (const { amount, isUnpaid } of charges ?? []) if (isUnpaid === true) this.unpaidAmount += amount;
+    if (this.version >= RECEIPT_SUMS) return;
     if (charges === undefined) return this.addOutside(ticket.refundMethod, price + fee);
-    for (const { way, amount, isUnpaid } of charges) {
-      if (isUnpaid === true) this.unpaidAmount += amount;
-      else this.addOutside(way, amount);
-    }
+    for (const { way, amount, isUnpaid } of charges) if (isUnpaid !== true) this.addOutside(way, amount);
   }
 
   private addOutside(way: RefundWay, amount: number): void {
-    if (this.version >= RECEIPT_SUMS) return;
     if (way === RefundWay.Cash) this.cashAmount += amount;
     else if (way !== RefundWay.Account) this.cardAmount += amount;
   }

@@ -69,6 +69,7 @@ test("a transfer counts once, also from a file without the bank's reference", ()
   expect(bank.open).toEqual([500, 500]);
 });
 
+// @before ticketing 9
 test("an invoice is paid in parts, and gets one receipt", () => {
   const bank = new Bank();
   bank.record(1, 500);
@@ -85,6 +86,7 @@ test("an invoice is paid in parts, and gets one receipt", () => {
   expect(bank.open).toEqual([]);
 });
 
+// @before ticketing 9
 test.each([
   ["AssignTransfer", { transferId: 1, paymentId: 1, amount: 0 }],
   ["CancelInvoice", { paymentId: 1 }],
@@ -104,6 +106,7 @@ test("customers see and change no transfers", () => {
   expect(bank.open).toEqual([500]);
 });
 
+// @before ticketing 9
 test("money that has arrived is always paid, promised, dismissed or open", () => {
   const random = new Random(48);
   let paidCount = 0;

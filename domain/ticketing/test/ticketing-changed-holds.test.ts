@@ -45,6 +45,7 @@ const amounts = (host: BoxOfficeHost): number[] =>
 const enterCode = (host: BoxOfficeHost): string =>
   reply(host.send("UseVoucher", { showId: 7, accountId: 2, code: "spring" }, ann));
 
+// @before ticketing 9
 test.each([
   [8, [800, 200]],
   [9, [1_400, 200]],

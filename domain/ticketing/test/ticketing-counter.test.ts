@@ -219,6 +219,7 @@ describe("a code at the counter", () => {
   });
 });
 
+// @before ticketing 9
 test.for([
   [7, "HoldPlaced"],
   [8, "SeatTaken"],
@@ -241,6 +242,7 @@ describe("a reservation whose card payment was requested", () => {
     return { host, holdId, paymentId };
   }
 
+  // @before ticketing 9
   test("is changed by a clerk since version 8, and never by its guest", () => {
     const answers = [7, 8].map((version) => {
       const { host, holdId } = reserved(version);
@@ -275,6 +277,7 @@ describe("a reservation whose card payment was requested", () => {
   );
 });
 
+// @before ticketing 9
 test("a seat leads to its hold or ticket and its order, and a changed reservation is in the timeline", () => {
   const host = theatre();
   const holderOf = (seat: number): Message => host.send("SeatHolder", { showId: 7, seat }, carl)[0];

@@ -272,6 +272,7 @@ test("every command of customers is one of those ways, or adds no place", () => 
   expect(unlisted.sort()).toEqual(addingNone.sort());
 });
 
+// @before ticketing 9
 test("before version 6, a resale after closing skips the limit and bot protection", () => {
   const resale = ways.find(({ command }) => command === "BuyOffer")!;
   expect(attempt(resale, "Closed", "limit", STRICT_LIMITS - 1)).toBe("accepted");
@@ -307,6 +308,7 @@ describe.each(Object.entries(cardPayments))("the card payment for %s", (_, reque
     },
   );
 
+  // @before ticketing 9
   test("exceeds the limit before version 6", () => {
     expect(arrive("OnSale", 0, STRICT_LIMITS - 1)).toEqual([PaymentStatus.Bought, limit + 1]);
   });

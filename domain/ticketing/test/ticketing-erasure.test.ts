@@ -47,6 +47,7 @@ test.each([8, GUARDED_ERASURES])(
   },
 );
 
+// @before ticketing 9
 test("in version 8, an erasure takes the recipient of a paid invoice", () => {
   const { counter, destroyed } = invoiced(8);
   counter.send("ForgetCustomer", { mail: TEACHER });
@@ -108,6 +109,7 @@ test("an invoice whose payment is only authorised is still to pay", () => {
   expect(counter.send("EraseOrders", { orders: [sale] }, operator).message).toBe("OrderUnsettled");
 });
 
+// @before ticketing 9
 test("keys count as earlier only if there were orders before version 9", () => {
   const upgraded = new LedgerHost(7);
   upgraded.reserve();

@@ -54,6 +54,7 @@ test("subscribers keep their discount on another evening", () => {
   expect(exchange(host, [1, 2], [0, 1], 10)).toMatchObject({ paidAmount: 1_600 });
 });
 
+// @before ticketing 9
 test("the window exchanges tickets that were paid in cash for cash", () => {
   const host = drawn(["........"]);
   host.send("CreateShow", { ...showTerms, showId: 8, prices: prices(1_200) });

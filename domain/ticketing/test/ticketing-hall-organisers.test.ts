@@ -33,6 +33,7 @@ test("an organiser builds a hall piece by piece, and others cannot add to it", (
   }
 });
 
+// @before ticketing 9
 test("before version 3, only operators build halls", () => {
   const host = new BoxOfficeHost().activate(2);
   expect(reply(host.send("BuildChart", plan, organiser))).toBe("Forbidden");

@@ -149,6 +149,7 @@ test("a row with one number could have one seat or as many, and is rejected", ()
   expect(seatsOf(host, 1)).toBe("|A12");
 });
 
+// @before ticketing 9
 test("version 2 reads an area as when its log was written", () => {
   const host = new BoxOfficeHost().activate(2);
   build("Gallery, category 3, 1,200 places", host);
@@ -216,6 +217,7 @@ test.each([
   expect(readHallText(text)).toMatchObject({ value: line });
 });
 
+// @before ticketing 9
 test.each([
   "A\t1\t2\t\t3\t4",
   "A\t\t\t1\t2\t \t\t3\t4\t\t",
@@ -227,6 +229,7 @@ test.each([
   expect(readHallText(`Stalls\n${row}`, 4)).toEqual(readHallText("Stalls\nA: 1-4"));
 });
 
+// @before ticketing 9
 test.each([
   "Total\t2\t4",
   "SUMME: 12 14",
@@ -244,6 +247,7 @@ test("names that only begin like a total stay rows and areas", () => {
   expect(readHallText("Seats\nSummit, Σ: 1-2\nSummer terrace, 80 places")).toHaveLength(2);
 });
 
+// @before ticketing 9
 test.each([
   "A\t10\t11\t12A\t14\t15",
   "A\t12 A\t14",
@@ -259,6 +263,7 @@ test.each([
   expect(readHallText(`Stalls\n${row}`, 8)).toBeInstanceOf(Array);
 });
 
+// @before ticketing 9
 test.each(["A\t11\t12\t13C\t14H", "A: 9W 7c", "A y B: 1-4", "B;1;2;3\nC: 1-4"])(
   "%j, which made other seats or rows than it means, is rejected since version 9",
   (row) => {
@@ -267,6 +272,7 @@ test.each(["A\t11\t12\t13C\t14H", "A: 9W 7c", "A y B: 1-4", "B;1;2;3\nC: 1-4"])(
   },
 );
 
+// @before ticketing 9
 test.each(["Filas A a C", "Filas A a B, C", "A al C", "A..C"])(
   "%s are three rows since version 9",
   (rows) => {
@@ -275,6 +281,7 @@ test.each(["Filas A a C", "Filas A a B, C", "A al C", "A..C"])(
   },
 );
 
+// @before ticketing 9
 test.each(["A;1;2;3;;4", "A 1-20", "A,1,2,3"])(
   "the row %j is blamed, not its section, since version 9",
   (row) => {

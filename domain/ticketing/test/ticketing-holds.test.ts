@@ -22,6 +22,7 @@ import {
 } from "./ticketing-office.ts";
 
 describe("holding", () => {
+  // @before ticketing 9
   test("picked seats are held until a deadline, and all customers see it", () => {
     const host = given();
     expect(holdSeats(host, [1, 0])).toEqual([
@@ -85,6 +86,7 @@ describe("holding", () => {
     expect(drawing(host)).toBe("............");
   });
 
+  // @before ticketing 9
   test("more seats than a hold may have are rejected", () => {
     const host = given({ accountSeatsMax: 100 });
     expect(holdBest(host, 33)[0]).toEqual({ message: "CountOutOfRange", value: 33 });
@@ -185,6 +187,7 @@ describe("best available", () => {
     });
   });
 
+  // @before ticketing 9
   test("a party larger than any row is divided over rows, unless it wants one row", () => {
     const host = given();
     expect(holdBest(host, 8, { together: Together.Row })[0]).toEqual({ message: "NotTogether", value: 12 });
@@ -212,6 +215,7 @@ describe("best available", () => {
     expect(holdBest(given(), 1, { category: 33 })[0]).toEqual({ ...rejection, value: 33 });
   });
 
+  // @before ticketing 9
   test("a category that has no free seats together is rejected", () => {
     expect(holdBest(given(), 1, { category: 2 })[0]).toEqual({ message: "NotTogether", value: 12 });
   });
@@ -305,6 +309,7 @@ describe("a deadline", () => {
     expect(host.advanceTo(later)).toHaveLength(2);
   });
 
+  // @before ticketing 9
   test("is not moved if the show does not extend holds, or by another customer", () => {
     const host = given({ extensionUs: 0 });
     const [{ holdId }] = holdSeats(host, [0, 1]);
@@ -350,6 +355,7 @@ describe("each pending hold ends once", () => {
     }
   });
 
+  // @before ticketing 9
   test("a customer cannot change another customer's hold", () => {
     const host = given();
     const [{ holdId }] = holdSeats(host, [0, 1]);

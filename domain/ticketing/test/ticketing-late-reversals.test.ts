@@ -147,6 +147,7 @@ test("a charge is forgotten two years after its show has left", () => {
   expect(card.office.payments.reversals.byPayment.size).toBe(0);
 });
 
+// @before ticketing 9
 test("version 8 forgets a payment with its show", () => {
   const card = new Card(8).pay(7);
   card.report(ChargedBack, 2_100);

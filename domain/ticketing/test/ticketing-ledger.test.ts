@@ -305,6 +305,7 @@ test("a card pays the rest after a deposit, and a cancelled show owes each its p
   ]);
 });
 
+// @before ticketing 9
 test("in version 5, an overpayment is owed to the account that paid first, which an erasure removes", () => {
   const counter = new Counter(5);
   const sale = counter.reserve();
@@ -345,6 +346,7 @@ test.each([
   },
 );
 
+// @before ticketing 9
 test("version 5 takes over part payments, recorded transfers and reservations", () => {
   const counter = new Counter(4);
   const [partly, recorded] = [counter.reserve(), counter.reserve()];
@@ -370,6 +372,7 @@ test("version 5 takes over part payments, recorded transfers and reservations", 
   ]);
 });
 
+// @before ticketing 9
 test("in random weeks of version 5, the receipts equal the drawer, the bank, the card payments and the tickets after every step", () => {
   const random = new Random(65);
   let [ticketCount, refundCount] = [0, 0];

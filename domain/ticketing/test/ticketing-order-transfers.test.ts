@@ -134,6 +134,7 @@ test("a recall takes back the transfer of the chosen order, and can be undone", 
   expect(venue.facts).toMatchObject({ dueAmount: 0, differenceCount: 1 });
 });
 
+// @before ticketing 9
 test("an order with an open invoice, an unknown order and version 6 take no such transfer", () => {
   const [venue, earlier] = [new Venue(7), new Venue(6)];
   const answers = [

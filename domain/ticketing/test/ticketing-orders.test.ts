@@ -164,6 +164,7 @@ test("the refund of a cancelled show names that show, and goes to the order that
   ]);
 });
 
+// @before ticketing 9
 test.each([
   ["a reservation", PaymentWay.Cash],
   ["a card payment", PaymentWay.Terminal],
@@ -275,6 +276,7 @@ test("the activation makes an order of each earlier purchase, gift, invoice and 
   expect(emails(host)).toMatchObject([{ kind: "money-back", orderId: 1, showId: 8, ...anna }]);
 });
 
+// @before ticketing 9
 test("the activation publishes a large season in steps, each ticket once", () => {
   const host = theatre(3);
   host.send("ChangeCapacity", { showId: 7, sectionNumber: 2, capacity: 2_200 });

@@ -70,6 +70,7 @@ test("a payment that arrives after the seats are gone is returned in full", () =
   expect([money(host, payee), drawing(host)]).toEqual([0, "hh...."]);
 });
 
+// @before ticketing 9
 test("a ticket that was paid by card and resold is refunded to accounts, not to the card", () => {
   const host = asked();
   report(host, PaymentOutcome.Captured);
@@ -80,6 +81,7 @@ test("a ticket that was paid by card and resold is refunded to accounts, not to 
   expect([accounts, refunds(host)]).toEqual([[customerMoney + 1_000, customerMoney, 1_000], []]);
 });
 
+// @before ticketing 9
 test("a ticket that was exchanged for another show is refunded to the account, even if the first show has left memory", () => {
   const host = asked();
   report(host, PaymentOutcome.Captured);
@@ -122,6 +124,7 @@ test("a payment that arrives after the show has left memory is returned", () => 
   expect(refunds(host)).toMatchObject([{ amount: 2_000, reference: "charge 1" }]);
 });
 
+// @before ticketing 9
 test("a payment for a hold that has changed in the meantime is returned", () => {
   const host = asked();
   host.send("ExchangeHold", { holdId: 1, seats: [{ seat: 0 }] }, customer(2));

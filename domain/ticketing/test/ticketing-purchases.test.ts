@@ -18,6 +18,7 @@ import {
 } from "./ticketing-office.ts";
 
 describe("buying", () => {
+  // @before ticketing 9
   test("posts money and seats together", () => {
     const host = given();
     const [{ holdId, deadline }] = holdSeats(host, [0, 1]);
@@ -99,6 +100,7 @@ describe("buying", () => {
     expect(reply(buy(host, holdSeats(host, [0, 1])[0].holdId))).toBe("HoldBought");
   });
 
+  // @before ticketing 9
   test("gives a ticket for each seat, which only its owner sees", () => {
     const host = given();
     buy(host, holdSeats(host, [8, 9, 6, 7])[0].holdId);
@@ -162,6 +164,7 @@ describe("refunds", () => {
   const refund = (host: BoxOfficeHost, ticketId: number, ticketCount: number): Message[] =>
     host.send("RefundTickets", { ticketId, ticketCount });
 
+  // @before ticketing 9
   test("return the price, and free the seats", () => {
     const host = given();
     buy(host, holdSeats(host, [0, 1, 2, 3])[0].holdId);

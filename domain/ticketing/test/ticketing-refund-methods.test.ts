@@ -209,6 +209,7 @@ test("holders of a ticket that changed hands between accounts recover what each 
   expect(balances).toEqual([customerMoney, customerMoney - 1_000, 1_000, 0]);
 });
 
+// @before ticketing 9
 test("guests of a cancelled show that paid at the window come for their money, once and with the fee", () => {
   const host = opened({ feeAmount: 50 });
   const [{ holdId }] = holdSeats(host, [0, 1], payee, clerk);

@@ -213,6 +213,7 @@ test("tickets that were exchanged for a later show get their credit note after t
   ).toEqual([0, 1, 2]);
 });
 
+// @before ticketing 9
 test("version 6 takes over what is owed, filed and claimed, and keeps none of the old copies", () => {
   const venue = new LedgerHost(5);
   const [mixed, slip] = [venue.reserve(), venue.reserve()];

@@ -11,6 +11,7 @@ function repeat(host: BoxOfficeHost, dates: [showId: number, day: number][], fie
   return host.send("RepeatShow", { showId: 7, dates: given, ...fields })[0];
 }
 
+// @before ticketing 9
 test("a season is announced in one step: same hall, prices, terms and kept seats", () => {
   const host = drawn(["........"], { startsAt: 5 * dayUs, saleEndsAt: 4 * dayUs, taxPpm: 70_000 });
   const later = [
@@ -41,6 +42,7 @@ test("a season with an invalid date is rejected as a whole", () => {
   expect(repeat(host, [])).toEqual({ message: "CountOutOfRange", value: 0 });
 });
 
+// @before ticketing 9
 test("the takings of a month equal the amounts that the accounts received for its shows", () => {
   const terms = { startsAt: 5 * dayUs, taxPpm: 70_000, feeAmount: 100, feeAccountId: 3 };
   const host = drawn(["........"], terms);

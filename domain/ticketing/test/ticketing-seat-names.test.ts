@@ -128,6 +128,7 @@ describe("seats are named as people write them:", () => {
   });
 });
 
+// @before ticketing 9
 test("a log of version 2 keeps its reading of names", () => {
   const host = new BoxOfficeHost().activate(2);
   host.send("BuildChart", { chartId: 1, name: "Hall", plan: "Hall\nJ: 1-20" });

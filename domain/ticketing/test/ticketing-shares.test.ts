@@ -36,6 +36,7 @@ test("an account cannot take all holds", () => {
   expect(holds(3)).toBe(true);
 });
 
+// @before ticketing 9
 test("an organiser cannot take all halls, and an operator gets the last ones", () => {
   const host = officeWith({ chartsMax: 96 });
   const builds = (chartId: number, caller?: ReturnType<typeof customer>): boolean =>

@@ -27,6 +27,7 @@ describe("a show", () => {
     expect(reply(holdSeats(host, [0, 1]))).toBe("HoldPlaced");
   });
 
+  // @before ticketing 9
   test("that is paused accepts no new holds, but pending ones can be bought", () => {
     const host = given();
     const [{ holdId }] = holdSeats(host, [0, 1]);
@@ -55,6 +56,7 @@ describe("a show", () => {
     expect(host.advanceTo(5_000_000)).toHaveLength(1);
   });
 
+  // @before ticketing 9
   test("that is closed never opens again", () => {
     const host = given();
     host.send("ChangeSale", { showId: 7, sale: SaleSwitch.Close });
@@ -70,6 +72,7 @@ describe("a show", () => {
     ["an unknown asset", { showId: 8, assetId: 5 }, { message: "UnknownAsset", value: 5 }],
     ["an unknown payee", { showId: 8, payeeAccountId: 5 }, { message: "UnknownAccount", value: 5 }],
     ["holds of no time", { showId: 8, holdDurationUs: 0 }, { message: "DurationOutOfRange", value: 0 }],
+    // @before ticketing 2
     [
       "holds of more than a day",
       { showId: 8, holdDurationUs: 86_400_000_001 },
@@ -113,6 +116,7 @@ describe("a show", () => {
     expect(rejection).toEqual({ message: "ChartNotSealed", value: 2 });
   });
 
+  // @before ticketing 9
   test("reports its terms and counts", () => {
     const host = given();
     buy(host, holdSeats(host, [0, 1])[0].holdId);
@@ -269,6 +273,7 @@ describe("a chart", () => {
     expect(host.send("CreateShow", { ...showTerms, showId: 8, chartId: 2 })[0]).toEqual(rejected(1));
   });
 
+  // @before ticketing 9
   test("has at most ten thousand seats in a section, so that its image is one reply", () => {
     const host = begun();
     const seats = Array.from({ length: 250 }, (_, index) => seat(index));
@@ -338,6 +343,7 @@ describe("a chart", () => {
     expect(reply(host.send("Chart", { chartId: 3 }))).toBe("UnknownChart");
   });
 
+  // @before ticketing 9
   test("reports the seats of a long section in pages", () => {
     const host = begun();
     const seats = Array.from({ length: 200 }, (_, index) => seat(index));

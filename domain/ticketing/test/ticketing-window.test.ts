@@ -45,6 +45,7 @@ describe("the office", () => {
     expect(reply(holdSeats(host, [1], 2, own))).toBe("LeavesSingleSeat");
   });
 
+  // @before ticketing 9
   test("sells without a customer's limits with the account that the show pays, also if it owns that account", () => {
     const owner: Caller = { principalId: payee, roles: Role.Clerk };
     const hold = (version: number): string =>

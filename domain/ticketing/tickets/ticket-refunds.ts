@@ -8,7 +8,6 @@ import type { Office } from "../office/office.ts";
 import type { ChangedPlaces } from "../holds/places.ts";
 import type { Repayment } from "../payments/ticket-money.ts";
 import { placesOfTickets } from "./ticket-places.ts";
-import type { RefundShare } from "../legacy/ticket-costs.ts";
 import { checkReturnedTogether } from "../products/add-ons.ts";
 
 export interface RefundTerms {
@@ -34,7 +33,8 @@ export interface RefundedMoney {
   readonly method: RefundWay;
   readonly repayment: Repayment;
   /** Parts for earlier holders, before version 3. */
-  readonly shares?: readonly RefundShare[];
+  // @before ticketing 3
+  readonly shares?: readonly { readonly accountId: number; readonly amount: number }[];
 }
 
 /** Refunded tickets of one account and show. */
@@ -207,6 +207,7 @@ export class TicketRefunds {
       tickets.cancel(ticketId, context.now);
       ticket.keptAmount = ticket.price - amount;
       offers.delete(ticketId);
+      // @before ticketing 3
       ticketCosts.byTicket.delete(ticketId);
       charges.byTicket.delete(ticketId);
       this.office.answers.eraseTicket(ticketId, context);

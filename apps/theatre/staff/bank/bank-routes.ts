@@ -7,7 +7,7 @@ import { paymentsIn } from "@lockstep/host/features/bank/transfer-reference";
 import { type Content, html } from "@lockstep/host/features/pages/html";
 import { explainErrors, staffPages } from "@lockstep/host/features/pages/staff-pages";
 import type { ticketing } from "../../client/index.ts";
-import { openTransfers } from "../../legacy/match-transfers.ts";
+import { openTransfers } from "../../payments/bank/open-transfers.ts";
 import { openTransfersSection, transferPage } from "../../legacy/transfer-pages.ts";
 import { type Office, unlessInactive, unlessUnknown } from "../../site/office.ts";
 import { servedVenue } from "../../site/served-venue.ts";
@@ -65,15 +65,20 @@ export const bankRoutes: GatewayPlugin = async (app) => {
   app.get<BankRoute>(BANK_PATH, page, async (request, reply) => {
     const [office, offset] = [bookkeeperOf(request), Number(request.query.offset ?? 0)];
     const report = await unlessInactive(office.query("ticketing.bank-reconciliation", { skipCount: offset }));
-    return sendBankPage(reply, [
+    const top = [
       noticeOf(request),
       html`<section>
         <h2>Upload a statement</h2>
         ${STATEMENT_FORM}
       </section>`,
-      report === undefined
-        ? openTransfersSection(await bankFacts(office))
-        : reconciliationSections(await allAssets(office), clock, report, offset),
+    ];
+    // @before ticketing 6
+    if (report === undefined) {
+      return sendBankPage(reply, [...top, openTransfersSection(await bankFacts(office))]);
+    }
+    return sendBankPage(reply, [
+      ...top,
+      reconciliationSections(await allAssets(office), clock, report!, offset),
     ]);
   });
 
@@ -98,11 +103,13 @@ export const bankRoutes: GatewayPlugin = async (app) => {
     }
     const { facts, transfer } = await transferFacts(office, id);
     const invoices = invoiceSection(facts, transfer, await invoicesNamedBy(office, transfer));
+    // @before ticketing 6
+    if (ofEntry === undefined) {
+      return sendBankPage(reply, [noticeOf(request), transferPage(facts, transfer, invoices)]);
+    }
     return sendBankPage(reply, [
       noticeOf(request),
-      ofEntry === undefined
-        ? transferPage(facts, transfer, invoices)
-        : entryPage(ofEntry, [invoices, reservationSection(facts, transfer)]),
+      entryPage(ofEntry!, [invoices, reservationSection(facts, transfer)]),
     ]);
   });
 

@@ -2,7 +2,7 @@ import type { FastifyReply } from "fastify";
 import { sendPage } from "@lockstep/host/features/pages/staff-pages";
 import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 import type { accounts, ticketing } from "../../client/index.ts";
-import { dueOn } from "../../legacy/match-transfers.ts";
+import { dueOn } from "../../payments/bank/open-transfers.ts";
 import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import { confirmed, NO_DEFAULT_BUTTON } from "../../site/confirmation.ts";
 import { moneyText } from "../money-text.ts";

@@ -15,6 +15,7 @@ import { textOf } from "../staff-forms.ts";
 import { correctionsIn, mappingIn, mappingText } from "./mapping-form.ts";
 import { bookedPage, previewPage } from "./statement-pages.ts";
 import { sendBankPage } from "./transfer-pages.ts";
+import type { StatementReport } from "@lockstep/host/features/bank/statement-report";
 
 const UPLOADER = new URL("../../payments/bank/statement-upload.ts", import.meta.url);
 
@@ -37,13 +38,15 @@ export async function handleUpload(
     nowUs: Date.now() * 1_000,
   };
   const caller = { principalId: request.principal!.principalId, roles: Role.Operator };
-  const statement: BookedStatement = (await hasLedger(office))
-    ? await thread.run(UPLOADER, "uploadStatement", task, caller)
-    : await uploadBeforeJournal(
-        office,
-        await thread.run(UPLOADER, "reportStatement", task, caller),
-        task.isPreview,
-      );
+  async function book(): Promise<BookedStatement> {
+    // @before ticketing 6
+    if (!(await hasLedger(office))) {
+      const report: StatementReport = await thread.run(UPLOADER, "reportStatement", task, caller);
+      return uploadBeforeJournal(office, report, task.isPreview);
+    }
+    return thread.run(UPLOADER, "uploadStatement", task, caller);
+  }
+  const statement = await book();
   const { problem, transfers, others, skipped, totals, otherAccount } = statement;
   const isPreview = task.isPreview || problem !== undefined;
   const isProgram = request.headers.accept === "application/json";

@@ -4,6 +4,7 @@ import { applicationOf, testScenarioLogs } from "../../../framework/testing/test
 import { marginLending } from "../../extensions/margin-lending.ts";
 import { trading } from "../../feature.ts";
 
+// @before exchange 9
 testScenarioLogs(
   join(import.meta.dirname, "recorded/scenarios"),
   applicationOf(accounts, trading, access, marginLending),

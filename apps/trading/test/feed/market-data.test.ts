@@ -146,6 +146,7 @@ test("a connection has a limited number of streams", async () => {
   });
 });
 
+// @before exchange 9
 test("while markets can still change their units, a reader of orders is told to activate a later version", async () => {
   await restart({}, 3);
   const subscribe = { channel: "orders", accountId: 2 };
@@ -164,6 +165,7 @@ test.for([1, 2, 3])("version %i has market data, and trades resume in it", async
   expect(await resumed.next()).toMatchObject({ type: "update", price: "100.00" });
 });
 
+// @before exchange 9
 test("a change of units, which version 3 allows, brings snapshots and never a price in the wrong ones", async () => {
   await restart({}, 3);
   const [book, trades] = await Promise.all(

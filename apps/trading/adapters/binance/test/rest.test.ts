@@ -64,6 +64,7 @@ test("an account has a bound of open orders in a market", async () => {
   expect(body.symbolFilters).toEqual([{ filterType: "MAX_NUM_ORDERS", maxNumOrders: 100 }]);
 });
 
+// @before exchange 9
 test("in a log of the first version there are no order lists, and market orders of any size", async () => {
   const { gateway, run } = await startBinanceInMemory(1);
   const old = new BinanceClient(gateway, () => Math.floor(run.nowUs / 1_000));

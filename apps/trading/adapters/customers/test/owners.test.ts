@@ -407,6 +407,7 @@ describe("a customer", () => {
 });
 
 describe("the activation", () => {
+  // @before exchange 9
   test("hands blocks, debts, addresses and files over, and sends no email", () =>
     play(
       ({ given, answer, activate, after, venue, ann, own, approved, report, topics, changeMail }) => {
@@ -445,6 +446,7 @@ describe("the activation", () => {
       { versions: RELEASED, variants: ["snapshots"] },
     ));
 
+  // @before exchange 9
   test("of the accounts alone lets version 1 lift its own suspensions, and no operator's", () =>
     play(
       ({ given, activate, venue }) => {

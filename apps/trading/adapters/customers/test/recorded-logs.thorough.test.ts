@@ -7,6 +7,7 @@ import {
 } from "../../../../framework/testing/test/recorded/scenario-logs.ts";
 import { customersExtension } from "../service/extension.ts";
 
+// @before exchange 9
 testScenarioLogs(
   join(import.meta.dirname, "recorded/scenarios"),
   applicationOf(accounts, trading, access, customersExtension),

@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
-import type { DueEmail } from "../emails/email-book.ts";
-import { takenMax } from "../emails/emails-part.ts";
+import type { DueEmail } from "./email-book.ts";
+import { takenMax } from "./emails-part.ts";
 import type { Office } from "../office/office.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
 
@@ -12,7 +12,7 @@ const longestPauseUs = 60 * minute;
 /** Time after which an email that no server took counts as undelivered. */
 const triedUs = 3 * 24 * 60 * minute;
 
-/** In version 3 a sender claims emails and reports the outcomes. Later versions have effects. */
+/** Lets a sender outside of the cluster claim emails and report the outcomes. In version 3 there is no other way. */
 export class EmailClaims {
   constructor(private readonly office: Pick<Office, "emails" | "emailHandlers">) {}
 

@@ -1,4 +1,4 @@
-// Names and addresses that earlier versions have stored without encryption.
+// Names and addresses that are stored without encryption.
 import { TOKEN_PREFIX } from "../../contract/values/personal.ts";
 
 export function isPlain(value: string): boolean {

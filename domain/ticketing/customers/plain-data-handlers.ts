@@ -1,11 +1,11 @@
 import type { Context } from "../../contract/context.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
-import { plainEntriesMax } from "../customers/customers-part.ts";
+import { plainEntriesMax } from "./customers-part.ts";
 import type { Office } from "../office/office.ts";
 import { hasPlain, isPlain } from "./plain-texts.ts";
 
 /**
- * Replaces the plain personal data from before version 4 by tokens. A handler has no keys, so the leader's host reads the data
+ * Replaces plain personal data by tokens. Such data is from before version 4. A handler has no keys, so the leader's host reads the data
  * and sends them back, and the node encrypts them on the way. An entry that was changed or erased meanwhile stays as it is.
  */
 export class PlainDataHandlers {
