@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { keep } from "@lockstep/tools/fork/keep";
 import { FORK_PAGE, mentions } from "@lockstep/tools/fork/mentions";
@@ -10,6 +11,7 @@ import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
 import { CleanClone, copyCompiled, linkInstalled } from "../../framework/host/test/clean-clone.ts";
 import { WorkFolder } from "../../framework/host/test/work-folder.ts";
+import { makeLaterRelease, nextVersionOf } from "./later-release.ts";
 
 // Each fork is made from the last commit: one by following the README, one by the page on forks, and one directly.
 
@@ -104,11 +106,16 @@ describe("the trading fork", () => {
 describe("the theatre fork", () => {
   afterAll(() => folder.remove());
 
-  test("is made, starts, and merges a later release, as its page says", async () => {
-    const [reader, page] = await readerOf(FORK_PAGE, "my-venue");
+  /** Follows the page on forks, which this block reads in two parts. */
+  let reader: PageRunner;
+  let updating: string;
+
+  test("is made and starts, as its page says", async () => {
+    let page: string;
+    [reader, page] = await readerOf(FORK_PAGE, "my-venue");
     const [cloning, rest] = splitBefore(page, 'npm run keep -- theatre --name "Old Town Theatre"');
-    const [forking, updating] = splitBefore(rest, "git fetch upstream");
-    const [fetching, merging] = splitBefore(updating, "npm run keep -- theatre");
+    let forking: string;
+    [forking, updating] = splitBefore(rest, "git fetch upstream");
     // The trading fork has shown that a fresh clone installs and compiles. This page would do so twice more.
     await reader.follow(cloning);
     await linkInstalled(path(""));
@@ -118,19 +125,59 @@ describe("the theatre fork", () => {
     const output = await startAfresh();
     await expectToServe("shows", "on sale");
     await expectNoLeftovers(output, ["fix", "binance", "customers"]);
+  });
+
+  checkFork("theatre", /lightweight-charts/);
+
+  test("refuses the log of an earlier version, and names the build that opens it", async () => {
+    const replaying = `
+      import { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
+      import { serviceVersionsOf } from "@lockstep/host/node/versions/service-versions";
+      import { application } from "./apps/theatre/dist/application.js";
+      import { readRecorded } from "./apps/framework/testing/test/recorded/recorded-log.ts";
+      const { batches, recorded } = readRecorded("../upstream/apps/theatre/test/recorded", 8);
+      const versions = serviceVersionsOf(application);
+      const machine = new StateMachine({ ...recorded, services: () => application.services(), versions });
+      for (const batch of batches) if (machine.halt === undefined) machine.apply(batch);
+      console.log(machine.halt.error.message);`;
+    expect(await folder.runIn(clone, "node", "-e", replaying)).toMatch(
+      /version 8 of ticketing .*--with-past/,
+    );
+  });
+
+  test("with a rule of its own and data, merges a release that adds a version, and replays its past unchanged", async () => {
+    await shell("git checkout -q ."); // A test may have recorded a log.
+    const readme = readFileSync(path("domain/ticketing/README.md"), "utf8");
+    await reader.follow(/^## Change it in a fork$[^]*?(?=^## )/m.exec(readme)![0]);
+    await shell("git add -A && git commit -qm Rule");
+    await startAfresh();
+    await expectToServe("shows", "on sale");
     await folder.stopNodes();
-    await folder.runIn("upstream", "sh", "-c", "echo later > LATER && git add LATER && git commit -qm Later");
+    const replayed = async (): Promise<string> =>
+      /state hash:? +(\w+)/.exec(await shell("node apps/cli/dist/main.js replay --data data/theatre"))![1];
+    const before = await replayed();
+
+    makeLaterRelease(join(folder.directory, "upstream"));
+    await folder.runIn("upstream", "git", "commit", "-qam", "Later");
+    const [fetching, merging] = splitBefore(updating, "npm run keep -- theatre");
     await reader.follow(fetching);
     await linkInstalled(path("../release"));
     copyCompiled(path("../release"));
     await reader.follow(merging);
-    expect(readFileSync(path("LATER"), "utf8")).toBe("later\n");
-    expect(readFileSync(path("README.md"), "utf8")).toMatch(/^# Old Town Theatre\n/);
     // `keep` gives the same files each time, also the name, so only a release's own changes can conflict.
-    expect(await shell("git diff --name-only HEAD~")).toBe("LATER\n");
+    const ofRelease = await folder.runIn(
+      "upstream",
+      "git",
+      "diff",
+      "--name-only",
+      "HEAD~",
+      ":!domain/exchange",
+    );
+    expect(await shell("git diff --name-only HEAD~")).toBe(ofRelease);
+    expect(comparisonsIn("ticketing")).toEqual([`version >= ${nextVersionOf(ticketingContract)}`]);
+    await shell("npx tsc -b --noCheck domain/ticketing apps/framework/host");
+    expect(await replayed()).toBe(before);
   });
-
-  checkFork("theatre", /lightweight-charts/);
 });
 
 describe("the framework fork", () => {
@@ -169,12 +216,32 @@ function checkFork(product: string, lacks: RegExp): void {
     expect(await shell("git status --porcelain")).toBe("");
   });
 
+  test.each(products[product].services)(
+    "has only today's rules of $name, and passes lint",
+    async ({ name, folder: rules }) => {
+      expect(comparisonsIn(name)).toEqual([]);
+      const { application } = products[product];
+      expect(
+        await shell(`git ls-files ${rules}/legacy ${application}/legacy '${application}/*/from-release-*'`),
+      ).toBe("");
+      await shell(`npx oxlint ${rules} ${application} && npx oxfmt --check ${rules} ${application}`);
+    },
+  );
+
   test("compiles and passes its tests", async () => {
     const few = product === "framework" ? FEW_TESTS : `${FEW_TESTS} ${WITHOUT_ARCHITECTURE}`;
     const filters = TESTED === undefined ? "" : TESTED === product ? AFFECTED_TESTS : few;
     expect(await shell(`npm test -- ${filters}`)).toMatch(/Test Files .*\d+ passed/);
     if (TESTED === undefined) await shell("npm run test:thorough"); // It throws if a test fails.
   });
+
+  test.each(products[product].services)(
+    "gives this repository's replies and hashes for the newest log of $name",
+    async () => {
+      const replays = `npx vitest run --mode thorough ${products[product].application}/test/recorded-logs`;
+      expect(await shell(`NO_COLOR=1 ${replays} -t 'answered as it was'`)).toMatch(/Tests +1 passed/);
+    },
+  );
 
   test("replays and records its logs", async () => {
     expect(await shell("npm run record")).toContain(`in ${products[product].application}/test`);
@@ -209,6 +276,13 @@ function splitBefore(page: string, command: string): [string, string] {
   const at = page.indexOf(`\n${command}\n`);
   expect(at, `the page has ${command}`).toBeGreaterThan(0);
   return [`${page.slice(0, at)}\ntrue\n\`\`\`\n`, `\n\`\`\`sh${page.slice(at)}`]; // A block must not be empty.
+}
+
+/** Lists the comparisons with a version in the rules of a service. */
+function comparisonsIn(service: string): string[] {
+  return repositoryFiles(path(""), `domain/${service}/*.ts`)
+    .filter((file) => !file.includes("/test/"))
+    .flatMap((file) => readFileSync(path(file), "utf8").match(/\bversion [<>=!]=* [A-Z\d]\w*/g) ?? []);
 }
 
 /** Runs `npm start` without the data from before the fork. @returns its output */

@@ -4,6 +4,9 @@ import { basename, join } from "node:path";
 import type { Product } from "../layers.ts";
 import { brandNameIn } from "./sources.ts";
 
+/** Versions with which a fork has begun, by the names of its services. */
+export type OldestVersions = Readonly<Record<string, number>>;
+
 /** What earlier runs of `keep` were asked for. */
 export interface EarlierChoices {
   readonly without: readonly string[];
@@ -11,6 +14,18 @@ export interface EarlierChoices {
   readonly applied: readonly string[];
   /** The brand's name, if the folder has lost it. */
   readonly name: string | undefined;
+  /** True if there was an earlier run. */
+  readonly isFork: boolean;
+  /** True if the folder has a release as Lockstep publishes it. */
+  readonly isFresh: boolean;
+  /** Undefined if the fork has all versions. */
+  readonly oldestVersions: OldestVersions | undefined;
+}
+
+interface Config {
+  readonly application?: string;
+  readonly without?: readonly string[];
+  readonly oldestVersions?: OldestVersions;
 }
 
 /**
@@ -22,23 +37,25 @@ export function earlierChoices(root: string, { application }: Product): EarlierC
   const inFolder = (folder: string, path: string): string =>
     existsSync(join(folder, path)) ? readFileSync(join(folder, path), "utf8") : "";
   const committed = (path: string): string => git(root, "show", `HEAD:./${path}`);
-  const withoutIn = (manifest: string): readonly string[] => {
-    const { config } = JSON.parse(manifest || "{}") as {
-      config?: { application?: string; without?: string[] };
-    };
-    return (config?.application === basename(application) && config.without) || [];
+  const configIn = (manifest: string): Config | undefined => {
+    const { config } = JSON.parse(manifest || "{}") as { config?: Config };
+    return config?.application === basename(application) ? config : undefined;
   };
   const [, main = root] = /^worktree (.+)/.exec(git(root, "worktree", "list", "--porcelain")) ?? [];
-  const applied = withoutIn(inFolder(root, "package.json"));
+  const manifests = [
+    inFolder(root, "package.json"),
+    committed("package.json"),
+    inFolder(main, "package.json"),
+  ];
+  const configs = manifests.flatMap((manifest) => configIn(manifest) ?? []);
   const module = `${application}/application.ts`;
   const isFresh = !inFolder(root, "package.json").includes(`${application}/dist/main.js`);
   return {
-    without: [
-      ...applied,
-      ...withoutIn(committed("package.json")),
-      ...withoutIn(inFolder(main, "package.json")),
-    ],
-    applied,
+    without: configs.flatMap(({ without = [] }) => without),
+    applied: configIn(manifests[0])?.without ?? [],
+    isFork: configs.length > 0,
+    isFresh,
+    oldestVersions: configs.at(0)?.oldestVersions,
     name: isFresh ? brandNameIn(committed(module)) : undefined,
   };
 }

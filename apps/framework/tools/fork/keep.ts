@@ -3,7 +3,7 @@ import { basename, dirname, join, relative } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { checkBrandName } from "@lockstep/host/node/brand";
 import { isInside, type Layer, layers, type Option, options, type Product, products } from "../layers.ts";
-import { earlierChoices } from "./earlier-choices.ts";
+import { earlierChoices, type OldestVersions } from "./earlier-choices.ts";
 import { layerDocs } from "./layer-docs.ts";
 import { namePackage, pruneManifests, pruneReferences } from "./manifests.ts";
 import { FORK_PAGE, mentions, withoutMentions } from "./mentions.ts";
@@ -16,6 +16,7 @@ import {
   withoutSection,
   withTitle,
 } from "./pages.ts";
+import { foldedPast, oldestVersionsOf, withoutPast } from "./past.ts";
 import { planOf } from "./plan.ts";
 import { repositoryFiles, unsavedFiles } from "./repository-files.ts";
 import { brandNameIn, withBrandName, withoutNames } from "./sources.ts";
@@ -26,6 +27,8 @@ export interface Choices {
   readonly without?: readonly string[];
   /** Name of the venue's brand. */
   readonly name?: string;
+  /** True to keep all versions of the product, for data that has run them. */
+  readonly withPast?: boolean;
 }
 
 export interface Kept {
@@ -34,12 +37,14 @@ export interface Kept {
   readonly without: readonly Option[];
   /** Those of `without` that no earlier run has had. */
   readonly added: readonly Option[];
+  /** Undefined if the fork has all versions. */
+  readonly oldestVersions: OldestVersions | undefined;
   /** Sources that it has edited, and not formatted. */
   readonly edited: readonly string[];
 }
 
 /**
- * Deletes all other layers from a clone, and every reference to them. A second run changes nothing.
+ * Deletes all other layers from a clone, and every reference to them, and folds away the versions from before the fork. A second run changes nothing.
  *
  * @param productName of one of the `products`
  * @throws CodedError before anything is changed
@@ -58,7 +63,11 @@ export function keep(root: string, productName: string, choices: Choices = {}): 
   // Names and endings are not Lockstep's alone: after the first time, what matches them is the fork's own.
   const fresh = without.filter((option) => !earlier.applied.includes(option));
   const dropped = gone.filter(({ option }) => option !== undefined && fresh.includes(option));
-  const sources = unlisted(root, dropped);
+  const oldestVersions = oldestVersionsOf(root, product, earlier, choices.withPast === true);
+  const otherProducts = planOf(productName, []).gone.flatMap((layer) => layer.folders);
+  const past =
+    earlier.isFresh && oldestVersions ? foldedPast(root, product, oldestVersions, otherProducts) : undefined;
+  const sources = unlisted(root, dropped, past?.sources);
   const reports = outdatedReports(root, fresh, [...sources.keys()]);
   const naming = named(root, product, choices.name ?? earlier.name, sources);
 
@@ -66,7 +75,12 @@ export function keep(root: string, productName: string, choices: Choices = {}): 
     .flatMap((option) => options[option].ending ?? [])
     .flatMap((ending) => repositoryFiles(root, `*${ending}`));
   const leaving = gone.filter((layer) => layer.folders.some(exists));
-  const listed = [...leaving.flatMap((layer) => layer.folders).filter(exists), ...byEnding, ...reports];
+  const listed = [
+    ...leaving.flatMap((layer) => layer.folders).filter(exists),
+    ...byEnding,
+    ...reports,
+    ...(past?.deleted ?? []),
+  ];
   const testFolders = fresh.flatMap((option) => options[option].testFolders ?? []);
   if (testFolders.length > 0) {
     const others = repositoryFiles(root).filter((path) => !listed.some((outer) => isInside(path, outer)));
@@ -77,7 +91,7 @@ export function keep(root: string, productName: string, choices: Choices = {}): 
   );
   const docs = gone.flatMap((layer) => layerDocs[layer.name] ?? []).map((page) => `docs/${page}`.split("#"));
   const paths = [...deleted, ...docs.flatMap(([page, heading]) => (heading === undefined ? page : []))];
-  refuseUncommitted(root, paths);
+  refuseUncommitted(root, [...paths, ...(past?.sources.keys() ?? [])]);
 
   const pictures = shownPictures(root);
   const page = "apps/framework/web/dist/page"; // It has the screens of all products.
@@ -94,11 +108,14 @@ export function keep(root: string, productName: string, choices: Choices = {}): 
   const scripts = [...dropped, ...fresh.map((option) => options[option])].flatMap(
     (each) => each.scripts ?? [],
   );
-  const former = pruneManifests(root, product, without, dropped, scripts);
+  const former = pruneManifests(root, product, { without, oldestVersions }, dropped, scripts);
   // A product takes its adapters with it. It may share an option, such as `packaging`, with layers that stay.
   const parts = [...new Set([...fresh, ...leaving.flatMap(({ option }) => option ?? [])])].filter((part) =>
     layers.every((layer) => layer.option !== part || gone.includes(layer)),
   );
+  for (const page of past === undefined ? [] : files.filter((path) => path.endsWith(".md"))) {
+    rewrite(join(root, page), (text) => withoutPast(text, page, product, oldestVersions!, exists));
+  }
   rewritePages(root, files, product, { former, scripts, parts });
   const stillShown = shownPictures(root);
   const unshown = pictures.filter((path) => !stillShown.includes(path));
@@ -115,12 +132,22 @@ export function keep(root: string, productName: string, choices: Choices = {}): 
     const titles = [naming.former, /^# (.*)/.exec(readFileSync(join(root, product.readme), "utf8"))?.[1]];
     rewrite(join(root, "README.md"), (text) => withTitle(text, naming.name, titles));
   }
-  return { deleted, without, added: without.filter((option) => !earlier.without.includes(option)), edited };
+  return {
+    deleted,
+    without,
+    added: without.filter((option) => !earlier.without.includes(option)),
+    oldestVersions,
+    edited,
+  };
 }
 
-/** Returns the new texts of the files that list these layers, by their paths. */
-function unlisted(root: string, gone: readonly Layer[]): Map<string, string> {
-  const sources = new Map<string, string>();
+/** Returns the new texts of the files that list these layers, by their paths, beside the `earlier` ones. */
+function unlisted(
+  root: string,
+  gone: readonly Layer[],
+  earlier?: ReadonlyMap<string, string>,
+): Map<string, string> {
+  const sources = new Map(earlier);
   for (const { names, files } of gone.flatMap(({ listed }) => listed ?? [])) {
     for (const path of files.filter((each) => existsSync(join(root, each)))) {
       sources.set(path, withoutNames(sources.get(path) ?? readFileSync(join(root, path), "utf8"), names));
@@ -175,7 +202,7 @@ function refuseUncommitted(root: string, paths: readonly string[]): void {
   if (changed.length === 0) return;
   throw new CodedError(
     "UNCOMMITTED",
-    `these files would be deleted, and git could not restore them: commit or move them first\n  ${changed.join("\n  ")}`,
+    `these files would be deleted or rewritten, and git could not restore them: commit or move them first\n  ${changed.join("\n  ")}`,
   );
 }
 

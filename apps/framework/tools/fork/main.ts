@@ -29,6 +29,10 @@ const program = new Command("npm run keep --")
     "--name <name>",
     "name of your venue, for the web UI, the API reference, emails, the README and the package",
   )
+  .option(
+    "--with-past",
+    "keep the rules of earlier versions, to open data that has run them; later runs remember it",
+  )
   .addHelpText("after", `\nParts:\n${tableOf(Object.keys(options) as Option[])}`)
   .action(run);
 try {
@@ -40,7 +44,7 @@ try {
 }
 
 function run(name: string, choices: Choices): void {
-  const { deleted, without, added, edited } = keep(repositoryRoot, name, choices);
+  const { deleted, without, added, oldestVersions, edited } = keep(repositoryRoot, name, choices);
   for (const [command, ...args] of [
     ["npm", "install", "--no-audit", "--no-fund", "--prefer-offline", "--loglevel=error"], // Removes packages, also from the lock file.
     ["node_modules/.bin/oxfmt", "package.json", "**/package.json", "**/tsconfig*.json", ...edited],
@@ -57,6 +61,10 @@ function run(name: string, choices: Choices): void {
   const paragraphs = [
     `Kept ${name}${without.length > 0 ? `, without ${without.join(", ")}` : ""}. ` +
       `Deleted: ${[...folders, ...(files > 0 ? [`single files: ${files}`] : [])].join(", ") || "nothing"}`,
+    ...Object.entries(oldestVersions ?? {}).map(
+      ([service, version]) =>
+        `This fork begins with version ${version} of ${service}, and opens no data of an earlier one.`,
+    ),
     ...added.flatMap((option) => options[option].warning ?? []),
     ...(offered.length > 0
       ? [`To delete more, run it again with --without and any of these:\n${tableOf(offered)}`]

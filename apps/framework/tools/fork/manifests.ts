@@ -2,6 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { librariesOf, PACKAGE, SCOPE, workspacesOf } from "../parts.ts";
 import { isInside, type Layer, type Option, type Product } from "../layers.ts";
+import type { OldestVersions } from "./earlier-choices.ts";
 
 type Versions = Record<string, string>;
 
@@ -9,7 +10,7 @@ type Versions = Record<string, string>;
 interface Manifest {
   name: string;
   description: string;
-  config: { application: string; without?: readonly string[] };
+  config: { application: string; without?: readonly string[]; oldestVersions?: OldestVersions };
   scripts: Record<string, string>;
   dependencies?: Versions;
   peerDependencies?: Versions;
@@ -32,7 +33,7 @@ export function pruneReferences(root: string, files: readonly string[]): void {
 
 /**
  * Removes the dependencies and scripts of folders that no longer exist, and points the other scripts at the
- * product. `config.without` records the options, for the next run.
+ * product. `config` records the choices, for the next run.
  *
  * @param dropped layers that this run deletes because of an option
  * @param goneScripts that go with the options of this run
@@ -41,7 +42,10 @@ export function pruneReferences(root: string, files: readonly string[]): void {
 export function pruneManifests(
   root: string,
   { application, description }: Product,
-  without: readonly Option[],
+  {
+    without,
+    oldestVersions,
+  }: { readonly without: readonly Option[]; readonly oldestVersions: OldestVersions | undefined },
   dropped: readonly Layer[],
   goneScripts: readonly string[],
 ): string {
@@ -52,6 +56,7 @@ export function pruneManifests(
     if (former !== application) manifest.description = description;
     manifest.config.application = basename(application);
     if (without.length > 0) manifest.config.without = without;
+    if (oldestVersions !== undefined) manifest.config.oldestVersions = oldestVersions;
     const scripts = Object.entries(manifest.scripts).map(([name, line]) => {
       return [name, line.replaceAll(`${former}/dist/`, `${application}/dist/`)] as const;
     });

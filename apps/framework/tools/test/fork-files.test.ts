@@ -6,6 +6,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { earlierChoices } from "../fork/earlier-choices.ts";
 import { keep } from "../fork/keep.ts";
 import { namePackage, packageNameOf } from "../fork/manifests.ts";
+import { oldestVersionsOf } from "../fork/past.ts";
 import { repositoryFiles, unsavedFiles } from "../fork/repository-files.ts";
 import { unneededTestFiles } from "../fork/test-files.ts";
 import { products } from "../layers.ts";
@@ -77,7 +78,7 @@ test("a release gets the name of the last commit, and all that it and the main w
   git("worktree", "add", "--detach", release);
   setUp(root, "trading", 'brand: { name: "Renamed" }', ["packaging"]);
   setUp(release, "exchange", "");
-  expect(earlierChoices(release, products["trading"])).toEqual({
+  expect(earlierChoices(release, products["trading"])).toMatchObject({
     without: ["fix", "packaging"],
     applied: [],
     name: "Acme",
@@ -120,4 +121,36 @@ test("a second name renames the package again, unless the fork has named it itse
   expect(namePackage(root, "Apex", "Acme")).toEqual(["acme", "apex"]);
   writeFileSync(join(root, "package.json"), '{ "name": "ours" }');
   expect(namePackage(root, "Acme", "Apex")).toEqual(["ours", "ours"]);
+});
+
+test("only a new fork without data begins with today's version, and every fork stays with its choice", () => {
+  const { trading } = products;
+  const chosen = (withPast = false): unknown =>
+    oldestVersionsOf(root, trading, earlierChoices(root, trading), withPast);
+  const configure = (config: object, start = "apps/exchange/dist/main.js"): void =>
+    writeFileSync(join(root, "package.json"), JSON.stringify({ config, scripts: { start } }));
+  const checkOutReleaseOver = (config: object): void => {
+    configure({ application: "trading", ...config });
+    execFileSync("git", ["add", "-A"], { cwd: root });
+    execFileSync("git", ["-c", "user.name=A", "-c", "user.email=a@example.org", "commit", "-qm", "Fork"], {
+      cwd: root,
+    });
+    configure({ application: "exchange" });
+  };
+  write(trading.services[0].versions);
+  writeFileSync(join(root, trading.services[0].versions), "export const FEES = 12;\n");
+  configure({ application: "exchange" });
+  expect([chosen(), chosen(true)]).toEqual([{ exchange: 12 }, undefined]);
+
+  write("data/trading/node-1/log");
+  expect(chosen()).toBeUndefined();
+  rmSync(join(root, "data"), { recursive: true });
+
+  checkOutReleaseOver({});
+  expect(chosen()).toBeUndefined();
+  checkOutReleaseOver({ oldestVersions: { exchange: 9 } });
+  expect([chosen(), chosen(true)]).toEqual([{ exchange: 9 }, undefined]);
+
+  configure({ application: "trading", oldestVersions: { exchange: 9 } }, "apps/trading/dist/main.js");
+  expect(() => chosen(true)).toThrow("no longer has the earlier versions");
 });

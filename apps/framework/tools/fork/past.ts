@@ -1,0 +1,87 @@
+import { existsSync, readFileSync } from "node:fs";
+import { basename, join, relative } from "node:path";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { isInside, type Product } from "../layers.ts";
+import { manifestOf, workspacesOf } from "../parts.ts";
+import type { EarlierChoices, OldestVersions } from "./earlier-choices.ts";
+import { fold, type Folded, versionsIn } from "./fold/fold.ts";
+import { withoutMentions } from "./mentions.ts";
+import { repositoryFiles } from "./repository-files.ts";
+
+/** A recorded log begins in the version, or with the versions of the release, that its name has. */
+const RECORDED_LOG = /\/recorded\/(?:.*\/from-release|version)-(\d+)\.[\w.]+$/;
+
+/**
+ * Decides with which versions a fork begins. Only a new fork without data can choose: all others stay with what they have.
+ *
+ * @returns undefined if it keeps all versions
+ * @throws CodedError PAST_GONE
+ */
+export function oldestVersionsOf(
+  root: string,
+  { application, services }: Product,
+  earlier: EarlierChoices,
+  withPast: boolean,
+): OldestVersions | undefined {
+  if (withPast && !earlier.isFresh && earlier.oldestVersions !== undefined) {
+    throw new CodedError(
+      "PAST_GONE",
+      "this fork no longer has the earlier versions: give --with-past when you merge a release, or in a new clone",
+    );
+  }
+  if (withPast || services.length === 0) return undefined;
+  if (earlier.isFork) return earlier.oldestVersions;
+  if (existsSync(join(root, "data", basename(application)))) return undefined;
+  const newestIn = (path: string): number =>
+    Math.max(...versionsIn(readFileSync(join(root, path), "utf8")).values());
+  return Object.fromEntries(services.map(({ name, versions }) => [name, newestIn(versions)]));
+}
+
+/**
+ * Computes a product without the versions below its oldest ones, and changes no file.
+ *
+ * @param others folders of the other products. Optional parts count as present, so that `--without` does not affect the result
+ */
+export function foldedPast(
+  root: string,
+  { application, services }: Product,
+  oldest: OldestVersions,
+  others: readonly string[],
+): Folded {
+  const files = repositoryFiles(root).filter((path) => !others.some((folder) => isInside(path, folder)));
+  const texts = files
+    .filter((path) => /\.tsx?$/.test(path))
+    .map((path) => [path, readFileSync(join(root, path), "utf8")] as const);
+  const workspaces = workspacesOf(root).map(
+    (folder) => [manifestOf(folder).name, relative(root, folder)] as const,
+  );
+  const folded = services.flatMap((service) =>
+    service.name in oldest ? { ...service, oldest: oldest[service.name] } : [],
+  );
+  const { sources, deleted } = fold(new Map(texts), new Map(workspaces), folded);
+  const first = Math.max(...Object.values(oldest));
+  // The API reports list members that are gone.
+  const isOutdated = (path: string): boolean =>
+    path.endsWith(".api.txt") || Number(RECORDED_LOG.exec(path)?.[1]) < first;
+  const outdated = files.filter((path) => isInside(path, application) && isOutdated(path));
+  return { sources, deleted: [...deleted, ...outdated] };
+}
+
+/** Removes what a page says about the versions that are gone, and about a service's files that have gone with them. */
+export function withoutPast(
+  text: string,
+  page: string,
+  { services }: Product,
+  oldest: OldestVersions,
+  exists: (path: string) => boolean,
+): string {
+  const phrases = services.flatMap(({ name, folder, versions }) => {
+    const gone = Array.from({ length: oldest[name] ?? 0 }, (_, below) => below + 1);
+    const isOwn = isInside(page, folder);
+    return [
+      `Before version (${gone.join("|")}) of the ${name}`,
+      ...(isOwn && !exists(versions) ? [basename(versions), "legacy/", "^Earlier versions$"] : []),
+    ];
+  });
+  return withoutMentions(text, new RegExp(phrases.join("|")));
+}
