@@ -350,7 +350,10 @@ export class OrderReports {
     const more = [...link];
     const [amount, visibleLots] = [request?.terms?.quoteAmount, request?.terms?.visibleLots];
     if (amount !== undefined) more.push([Tag.CashOrderQty, writeAmount(market.quote, amount)]);
-    if (visibleLots !== undefined) more.push([Tag.MaxFloor, market.quantity(visibleLots)]);
+    // The report has the tag already if the event states the term.
+    if (visibleLots !== undefined && body.visibleLots === undefined) {
+      more.push([Tag.MaxFloor, market.quantity(visibleLots)]);
+    }
     if (more.length === 0 && (waits ?? listId) === undefined) {
       const note = acceptanceNote(body.clientOrderId, clientId, request?.timeInForce);
       return this.#conclude(event, before, report, note);

@@ -17,7 +17,7 @@ import {
   shown,
 } from "./fix-exchange.ts";
 
-const exchange = fixExchange(4);
+const exchange = fixExchange(9);
 afterEach(async () => {
   vi.restoreAllMocks();
   for (const accountId of [2, 3]) await exchange.send("exchange.cancel-all-orders", { accountId });
