@@ -143,6 +143,7 @@ describe.each([
 ])("after a log of version 3 has changed a market by $change", ({ change, ...factors }) => {
   const position = (play: Play): object => play.answer(operator, "Positions", { accountId: buyer }).positions;
 
+  // @before exchange 9
   test("every price and quantity that the history answers is worth what it was", () =>
     inVersion3((play) => {
       openMarket(play);
@@ -189,6 +190,7 @@ describe.each([
       });
     }));
 
+  // @before exchange 9
   test("a candle joins the trades of both units, and a bust returns to the earlier price", () =>
     inVersion3((play) => {
       const { ticks, lots } = factors;
@@ -211,6 +213,7 @@ describe.each([
     }));
 });
 
+// @before exchange 9
 test("a trade that the present units cannot count has the nearest price, and its exact terms beside it", () =>
   inVersion3((play) => {
     openMarket(play);

@@ -45,12 +45,14 @@ export function simulateSharedAccounts(random: Random, judge: Judge): void {
   scenario(
     (steps) => {
       const run = new Run(steps, random, judge);
+      // @before exchange 7
       if (isUpgraded) run.upgrade();
       run.play();
     },
     {
       variants: ["snapshots"],
       snapshotSteps: random.between(300, 600),
+      // @before exchange 7
       ...(isUpgraded && { versions: RELEASED }),
     },
   );
