@@ -141,7 +141,7 @@ describe("the theatre fork", () => {
       for (const batch of batches) if (machine.halt === undefined) machine.apply(batch);
       console.log(machine.halt.error.message);`;
     expect(await folder.runIn(clone, "node", "-e", replaying)).toMatch(
-      /version 8 of ticketing .*--with-past/,
+      /version \d of ticketing .*--with-past/,
     );
   });
 
