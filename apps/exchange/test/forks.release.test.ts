@@ -282,7 +282,7 @@ function splitBefore(page: string, command: string): [string, string] {
 function comparisonsIn(service: string): string[] {
   return repositoryFiles(path(""), `domain/${service}/*.ts`)
     .filter((file) => !file.includes("/test/"))
-    .flatMap((file) => readFileSync(path(file), "utf8").match(/\bversion [<>=!]=* [A-Z\d]\w*/g) ?? []);
+    .flatMap((file) => readFileSync(path(file), "utf8").match(/\bversion ([<>]=?|[=!]==) [A-Z\d]\w*/g) ?? []);
 }
 
 /** Runs `npm start` without the data from before the fork. @returns its output */
