@@ -75,11 +75,13 @@ export function withoutPast(
   oldest: OldestVersions,
   exists: (path: string) => boolean,
 ): string {
+  if (page === "CHANGELOG.md") return text;
   const phrases = services.flatMap(({ name, folder, versions }) => {
     const gone = Array.from({ length: oldest[name] ?? 0 }, (_, below) => below + 1);
     const isOwn = isInside(page, folder);
     return [
-      `Before version (${gone.join("|")}) of the ${name}`,
+      `version (${gone.join("|")}) of the ${name}`,
+      `Activate the ${name}'s newest version first`,
       ...(isOwn && !exists(versions) ? [basename(versions), "legacy/", "^Earlier versions$"] : []),
     ];
   });

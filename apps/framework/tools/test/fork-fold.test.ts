@@ -44,6 +44,7 @@ test.each([
   ],
   ["return charge() || version >= FEES;", "return charge() || true;"],
   ["const fee = charge();\nif (version < FEES) old(fee);", "charge();"],
+  ["function old() { old(); }\nif (version < FEES) old();\nnow();", "now();"],
   ["return version >= FEES && version < LATER;", "return version < LATER;"],
   ["if (version === FEES) activate();", "if (version === 2) activate();"],
   ["// @before shop 2\nold();\n// @before shop 3\nlater();", "// @before shop 3 later();"],

@@ -6,6 +6,7 @@ export const unusedNames: Rule = (node, module) => {
   const parent = module.parentOf(node);
   const isUnused = (id: Node | null, scope: Node): boolean =>
     id?.type === "Identifier" && !id.name.startsWith("_") && referencesTo(id, scope, module).length === 0;
+  const isInside = ({ start }: Node): boolean => start >= node.start && start < node.end;
   switch (node.type) {
     case "ImportDeclaration": {
       const unused = node.specifiers.filter(({ local }) => isUnused(local, parent));
@@ -16,7 +17,8 @@ export const unusedNames: Rule = (node, module) => {
     case "ClassDeclaration":
     case "TSInterfaceDeclaration":
     case "TSTypeAliasDeclaration":
-      return /^(Program|BlockStatement)$/.test(parent.type) && isUnused(node.id, parent)
+      return /^(Program|BlockStatement)$/.test(parent.type) &&
+        referencesTo(node.id!, parent, module).every(isInside)
         ? module.removing(node)
         : undefined;
     case "VariableDeclaration": {
@@ -49,9 +51,7 @@ export const unusedNames: Rule = (node, module) => {
       const name = nameOf(node.key) ?? "constructor";
       const isPrivate = node.accessibility === "private" && name !== "constructor";
       if (module.textOf(node).replaceAll(/\s/g, "") === "constructor(){}") return module.removing(node);
-      return isPrivate && module.named(name).every(({ start }) => start >= node.start && start < node.end)
-        ? module.removing(node)
-        : undefined;
+      return isPrivate && module.named(name).every(isInside) ? module.removing(node) : undefined;
     }
     default:
       return undefined;
