@@ -47,6 +47,10 @@ function run(name: string, choices: Choices): void {
   const { deleted, without, added, oldestVersions, edited } = keep(repositoryRoot, name, choices);
   for (const [command, ...args] of [
     ["npm", "install", "--no-audit", "--no-fund", "--prefer-offline", "--loglevel=error"], // Removes packages, also from the lock file.
+    // Folding may leave only the types of an import in use.
+    ...(edited.length > 0
+      ? [["node_modules/.bin/oxlint", "--fix", "-A", "all", "-D", "consistent-type-imports", ...edited]]
+      : []),
     ["node_modules/.bin/oxfmt", "package.json", "**/package.json", "**/tsconfig*.json", ...edited],
   ]) {
     const { status } = spawnSync(command, args, {
