@@ -70,7 +70,7 @@ export const echoNode: NodeProgram = {
 };
 
 /** Program of nodes whose log `bareExchange` replays. */
-export const bareExchangeNode: NodeProgram = { ...echoNode, args: ["--exchange", "--latest"] };
+export const bareExchangeNode: NodeProgram = { ...echoNode, args: ["--exchange"] };
 
 /** Starts all nodes with empty logs, on free ports, and waits for a leader. */
 export async function startCluster(

@@ -12,10 +12,10 @@ import { bareExchange } from "./bare-exchange.ts";
 /**
  * Process with a node without a gateway, for baselines. By default its one service answers every command of the exchange
  * with the same reply and does nothing else: this measures the cluster itself. With --exchange it is the exchange. With
- * --log its log is on NATS servers. With --latest the exchange runs in its latest version instead of version 1.
+ * --log its log is on NATS servers.
  *
  *     node baseline-node.js --node ID --members ID=HOST:GATEWAY:CLIENT:PEER,… --data DIRECTORY [--exchange]
- *     [--log URL] [--latest]
+ *     [--log URL]
  */
 const { values } = parseArgs({
   options: {
@@ -23,7 +23,6 @@ const { values } = parseArgs({
     members: { type: "string" },
     data: { type: "string" },
     exchange: { type: "boolean" },
-    latest: { type: "boolean" },
     log: { type: "string" },
   },
 });
@@ -67,7 +66,7 @@ const running = await startNode({
   members: cluster,
   initToken: 1,
   services: () => (values.exchange === true ? bareExchange.services() : [echo]),
-  ...(values.latest === true && { version: bareExchange.version, versions: bareExchange.versions ?? [] }),
+  ...(values.exchange === true && { version: bareExchange.version, versions: bareExchange.versions ?? [] }),
   // A cluster refuses orders with terms of a version that it has not activated.
   ...(values.exchange !== true && {
     version: exchangeContract.version,
