@@ -155,7 +155,9 @@ export class Access implements Omit<
   onCreatePrincipal(command: Decoder<"CreatePrincipal">, context: Context): void {
     const principalsMax = sizeIn(context.version, this.limits, "principalsMax");
     const principal: Principal = { isEnabled: true, ...command.toObject() };
-    if (!areKnown(principal.roles, context)) return context.reject(RejectionCode.Unsupported);
+    if (context.version < TICKET_OFFICE_ROLES && isOfTicketOffice(principal.roles)) {
+      return context.reject(RejectionCode.Unsupported);
+    }
     const { principalId } = principal;
     if (principalId === 0 || (context.version >= RESERVED_PRINCIPALS && isExtensionPrincipal(principalId))) {
       return context.reject(RejectionCode.PrincipalIdOutOfRange, principalId);
@@ -175,7 +177,9 @@ export class Access implements Omit<
     // Principal 1 is the first operator's, and the development key's.
     const principalId = isFirst ? 1 : (lastId ?? 1) + 1;
     if (isFirst && lastId !== undefined) return context.reject(RejectionCode.PrincipalExists, lastId);
-    if (!areKnown(user.roles, context)) return context.reject(RejectionCode.Unsupported);
+    if (context.version < TICKET_OFFICE_ROLES && isOfTicketOffice(user.roles)) {
+      return context.reject(RejectionCode.Unsupported);
+    }
     if (user.name.trim() === "") return context.reject(RejectionCode.NameEmpty);
     if (principalId >= FIRST_SIGNED_UP_ID) {
       return context.reject(RejectionCode.PrincipalIdOutOfRange, principalId);
@@ -210,7 +214,9 @@ export class Access implements Omit<
 
   onChangePrincipal(command: Decoder<"ChangePrincipal">, context: Context): void {
     const principal: Principal = command.toObject();
-    if (!areKnown(principal.roles, context)) return context.reject(RejectionCode.Unsupported);
+    if (context.version < TICKET_OFFICE_ROLES && isOfTicketOffice(principal.roles)) {
+      return context.reject(RejectionCode.Unsupported);
+    }
     const before = this.principals.get(principal.principalId);
     if (before === undefined) return context.reject(RejectionCode.UnknownPrincipal, principal.principalId);
     if (isOperator(before) && !isOperator(principal) && this.operatorCount === 1) {
@@ -376,9 +382,8 @@ export class Access implements Omit<
 
 const ticketOfficeRoles = Role.Clerk | Role.Usher | Role.Organiser;
 
-/** Rejects the ticket office's roles in logs before version 2. */
-function areKnown(roles: number, { version }: Context): boolean {
-  return version >= TICKET_OFFICE_ROLES || (roles & ticketOfficeRoles) === 0;
+function isOfTicketOffice(roles: number): boolean {
+  return (roles & ticketOfficeRoles) !== 0;
 }
 
 function isOperator({ roles, isEnabled }: Principal): boolean {

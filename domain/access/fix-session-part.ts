@@ -1,6 +1,8 @@
 import { Role } from "../contract/context.ts";
 import { ascii, bool, data, group, id, laterFields, u32, u53 } from "../contract/fields.ts";
-import { FIX_SERIES, FIX_SESSIONS as since } from "./access-versions.ts";
+import { FIX_SERIES, FIX_SESSIONS } from "./access-versions.ts";
+
+const since = FIX_SESSIONS;
 
 /** Accounts whose orders one session may report. A connection has 64 subscriptions, and an account takes two. */
 export const FIX_ACCOUNTS_MAX = 30;

@@ -1,6 +1,8 @@
 import { Role } from "../contract/context.ts";
 import { ascii, flags, optional, setOf, u53, utf8 } from "../contract/fields.ts";
-import { KEY_LIMITS as since } from "./access-versions.ts";
+import { KEY_LIMITS } from "./access-versions.ts";
+
+const since = KEY_LIMITS;
 
 const LIST_BYTES_MAX = 1_000;
 

@@ -1,7 +1,9 @@
 import { Role } from "../contract/context.ts";
 import { group, u32, utf8 } from "../contract/fields.ts";
-import { NOTICE_ADDRESSES as since, PERSONAL_DATA } from "./access-versions.ts";
+import { NOTICE_ADDRESSES, PERSONAL_DATA } from "./access-versions.ts";
 import { personalText } from "./personal-texts.ts";
+
+const since = NOTICE_ADDRESSES;
 
 /** Most principals in a query of addresses: a reply has 64 KiB. */
 export const ADDRESSES_MAX = 200;

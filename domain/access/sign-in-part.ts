@@ -11,8 +11,10 @@ import {
   u32,
   u53,
 } from "../contract/fields.ts";
-import { SIGN_INS as since, SIGN_UPS } from "./access-versions.ts";
+import { SIGN_INS, SIGN_UPS } from "./access-versions.ts";
 import { signInText } from "./personal-texts.ts";
+
+const since = SIGN_INS;
 
 const principalId = u32("the principal; 0 if the identity is linked to none");
 const kind = enumOf("IdentityKind", "kind of the identity");

@@ -6,7 +6,7 @@ export const tableSizes = { principalsMax: 1_500_000, apiKeysMax: 2_000_000, ide
 
 const FORMER = { principalsMax: 100_000, apiKeysMax: 200_000, identitiesMax: 300_000 };
 
-/** Returns the size of a table in a version. One that an application has set itself holds in all versions. */
+/** Returns the size of a table. Before version 6 it is smaller, unless an application has set it. */
 export function sizeIn<Name extends keyof typeof tableSizes>(
   version: number,
   limits: Readonly<Record<Name, number>>,

@@ -1,7 +1,4 @@
-import type { Context } from "../contract/context.ts";
-import { MANY_ASSETS } from "./accounts-versions.ts";
 import { ACCOUNT_IDS_END } from "./balances/balance-key.ts";
-import { hasDenseRoom } from "./legacy/dense-ledger.ts";
 import { DAY_US } from "../contract/values/wall-clock.ts";
 
 /** Bounds of deposits and withdrawals. They decide which commands are rejected, so only tests use others. */
@@ -30,7 +27,6 @@ export const HOLDERS_PAGE_MAX = 1_000;
  * True if the ledger has room for these numbers of accounts and assets, including the external account and
  * asset 0.
  */
-export function hasRoom(accounts: number, assets: number, { version }: Pick<Context, "version">): boolean {
-  if (version < MANY_ASSETS) return hasDenseRoom(accounts, assets, version);
+export function hasRoom(accounts: number, assets: number): boolean {
   return accounts <= ACCOUNT_IDS_END && assets <= assetsMax;
 }

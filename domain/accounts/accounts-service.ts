@@ -34,10 +34,13 @@ import {
 import { ACCOUNT_IDS_END, ASSET_IDS_END } from "./balances/balance-key.ts";
 import type { EnteredText, TextHandling } from "../contract/values/personal.ts";
 import { DESTINATION, OWNER_KEY } from "./personal-texts.ts";
-import { Funding, type FundingCopy } from "./funding/funding.ts";
+import type { Funding } from "./funding/funding.ts";
+import { type FundingCopy } from "./funding/funding.ts";
 import type { Ledger, LedgerCopy } from "./ledger.ts";
 import { Movements } from "./movements.ts";
-import { FORGOTTEN_REFERENCES, MORE_DECIMALS, PAY_OUTS } from "./accounts-versions.ts";
+import { MANY_ASSETS, FORGOTTEN_REFERENCES, MORE_DECIMALS, PAY_OUTS } from "./accounts-versions.ts";
+import { hasDenseRoom } from "./legacy/dense-ledger.ts";
+import { VersionedFunding } from "./legacy/versioned-funding.ts";
 import { invariant } from "../contract/values/invariant.ts";
 import { skippedIds } from "../contract/values/restored-ids.ts";
 import { WithdrawalLimits, type WithdrawalsCopy } from "./withdrawal-limits.ts";
@@ -99,7 +102,7 @@ export class AccountsOffice implements Omit<
     this.demo = new DemoMark(ledger);
     this.handledBy = [
       limits,
-      new Funding(ledger, this.movements, limits, extensions, tableLimits, this.debts),
+      new VersionedFunding(ledger, this.movements, limits, extensions, tableLimits, this.debts),
       new Custody(ledger, this.movements, extensions),
       this.debts,
       new Blocks(ledger, this.movements, extensions),
@@ -371,6 +374,9 @@ export class AccountsOffice implements Omit<
   }
 
   private hasRoomFor(accounts: number, assets: number, context: Context): boolean {
-    return hasRoom(this.ledger.accountsCount + accounts, this.ledger.liveAssetsCount + 1 + assets, context);
+    const accountsCount = this.ledger.accountsCount + accounts;
+    const assetsCount = this.ledger.liveAssetsCount + 1 + assets;
+    if (context.version < MANY_ASSETS) return hasDenseRoom(accountsCount, assetsCount, context.version);
+    return hasRoom(accountsCount, assetsCount);
   }
 }

@@ -18,8 +18,6 @@ export type JournalProblem =
 export interface Books<Rejection extends object> {
   readonly now: number;
   readonly principalId: number;
-  /** True while an earlier version is active, in which a duplicate gives its reference to another entry. */
-  readonly passesOnReferences: boolean;
   readonly limits: {
     readonly entriesMax: number;
     /** Most credits that wait for staff. */

@@ -33,7 +33,6 @@ import {
   sumOf,
   type Values,
 } from "./journal-state.ts";
-import { passedOn } from "./legacy/duplicate-reference.ts";
 
 const { Open, Held, Decided, Settled, Duplicate } = EntryState;
 /** Time for which an entry that staff have assigned keeps its texts, so that they can correct a slip. */
@@ -45,7 +44,7 @@ const AUTOMATIC = 0;
 /** The journal during one command. Each method returns a rejection, or undefined if it has succeeded. */
 export class Journal<Rejection extends object> {
   constructor(
-    private readonly tables: JournalTables,
+    protected readonly tables: JournalTables,
     private readonly books: Books<Rejection>,
   ) {}
 
@@ -156,18 +155,7 @@ export class Journal<Rejection extends object> {
     if (entry === undefined) return this.books.rejectionOf("unknownEntry", entryId);
     const isUsed = entry.openAmount === 0 || entry.openAmount !== entry.amount || entry.sumId !== 0;
     if (isDuplicate && isUsed) return this.books.rejectionOf("stillPosted");
-    const original = this.tables.journal.get(entry.twinId);
-    if (
-      this.books.passesOnReferences &&
-      isDuplicate &&
-      original?.state === Open &&
-      entry.twinId !== entryId
-    ) {
-      this.change(entry.twinId, passedOn(entry, original));
-      this.match(entry.twinId);
-    }
-    this.change(entryId, { state: isDuplicate ? Duplicate : Open });
-    this.match(entryId);
+    this.conclude(entryId, isDuplicate);
     return undefined;
   }
 
@@ -183,7 +171,12 @@ export class Journal<Rejection extends object> {
     }
   }
 
-  private match(entryId: number): void {
+  protected conclude(entryId: number, isDuplicate: boolean): void {
+    this.change(entryId, { state: isDuplicate ? Duplicate : Open });
+    this.match(entryId);
+  }
+
+  protected match(entryId: number): void {
     const entry = this.tables.journal.get(entryId)!;
     const parts = this.expectedParts(entry);
     if (parts !== undefined) this.post(entryId, entry, parts, AUTOMATIC);
@@ -262,7 +255,7 @@ export class Journal<Rejection extends object> {
   }
 
   /** Changes an entry, and derives the state of one that counts. */
-  private change(
+  protected change(
     entryId: number,
     changes: Partial<Entry>,
     before: Entry = this.tables.journal.get(entryId)!,

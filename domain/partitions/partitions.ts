@@ -1,11 +1,11 @@
 import { AccountsBinding, type Decoder as AccountsDecoder } from "../accounts/accounts-messages.ts";
 import { assetsMax } from "../accounts/accounts-limits.ts";
 import { ACCOUNT_IDS_END } from "../accounts/balances/balance-key.ts";
-import { accountsMaxWith, DENSE_ASSETS_MAX } from "../accounts/legacy/dense-ledger.ts";
 import { AMOUNT_MAX, EXTERNAL_ACCOUNT } from "../accounts/accounts.ts";
 import type { Ledger } from "../accounts/ledger.ts";
 import { type Context, Role, type StateReader, type StateWriter } from "../contract/context.ts";
 import type { OutcomeUnknown } from "../contract/outcome.ts";
+import { denseLimits } from "./legacy/dense-register.ts";
 import { idBefore, PARTITIONS_MAX } from "./partition-numbers.ts";
 import type { EntityCounts, PartitionedService } from "./partitioned-service.ts";
 import {
@@ -15,14 +15,13 @@ import {
   RejectionCode,
   TransferStatus,
 } from "./partitions-messages.ts";
+import { MANY_ASSETS } from "./partitions-versions.ts";
 import { PeerPartitions } from "./peer-partitions.ts";
 import { Transfers } from "./transfers.ts";
 
 /** Most accounts on one page of the register. */
 const PAGE_ACCOUNTS_MAX = 1_000;
 const PAGE_ASSETS_MAX = 256;
-/** Version from which a partition copies more than 255 assets. */
-const MANY_ASSETS = 2;
 
 /**
  * Makes the log one of several partitions. The service gives new entities numbers that no other partition
@@ -67,9 +66,7 @@ export class Partitions implements PartitionsHandlers {
     // The first partition stays within these limits, so gateways never copy more.
     const assetsEnd = Math.max(ledger.assetsCount, firstAssetId + assets.length);
     const [endMax, accountsMax] =
-      context.version < MANY_ASSETS
-        ? [DENSE_ASSETS_MAX, accountsMaxWith(assetsEnd)]
-        : [assetsMax, ACCOUNT_IDS_END];
+      context.version < MANY_ASSETS ? denseLimits(assetsEnd) : [assetsMax, ACCOUNT_IDS_END];
     if (assetsEnd > endMax) return context.reject(RejectionCode.UnknownAsset, endMax);
     if (firstAccountId + accounts.length > accountsMax) return context.reject(RejectionCode.UnknownAccount, accountsMax); // prettier-ignore
     for (const asset of assets.slice(ledger.assetsCount - firstAssetId)) ledger.createAsset(asset);

@@ -8,7 +8,7 @@ import type { BankEntry, StatementLine } from "@lockstep/host/features/bank/bank
 import { identityOf, paymentsOf, withOccurrences } from "@lockstep/host/features/bank/transfer-identity";
 import { amountIn, minorUnitsOf } from "@lockstep/host/features/bank/written-amount";
 import { allAssets } from "@lockstep/gateway/client/units/all-rows";
-import { asReleased } from "@lockstep/host/features/bank/legacy/released-line";
+import { asReleased } from "@lockstep/host/features/bank/fingerprints/released-line";
 import type { StatementReport } from "@lockstep/host/features/bank/statement-report";
 import type { BookedStatement } from "../payments/bank/statement-upload.ts";
 import { type MatchedTransfer, mismatchOf, type TransferResult } from "../payments/bank/transfer-results.ts";

@@ -1,5 +1,5 @@
 import { readStatement } from "@lockstep/host/features/bank/bank-file";
-import { asReleased } from "@lockstep/host/features/bank/legacy/released-line";
+import { asReleased } from "@lockstep/host/features/bank/fingerprints/released-line";
 import { identityOf } from "@lockstep/host/features/bank/transfer-identity";
 import { expect, test } from "vitest";
 import { uploadStatement } from "../payments/bank/statement-upload.ts";

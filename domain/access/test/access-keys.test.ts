@@ -30,9 +30,9 @@ test("the limits of a key replace the earlier ones, and gateways load the key ag
     .replies("ApiKeyStored", KEY)
     .publishes("ApiKeyChanged", { ...KEY, isRevoked: false });
   scenario.ask("ApiKeys", { principalId: 7 }).replies("ApiKeyList", { keys: [{ keyId: "bot", ...LIMITS }] });
-  scenario.when("LimitApiKey", { keyId: "bot", rights: KeyRights.Read, accounts: "", addresses: "" });
+  scenario.when("LimitApiKey", { keyId: "bot", rights: KeyRights.Read, accounts: "4", addresses: "::1" });
   scenario.as(0, Role.Gateway);
-  const later = { rights: KeyRights.Read, accounts: "", addresses: "", isRevoked: false };
+  const later = { rights: KeyRights.Read, accounts: "4", addresses: "::1", isRevoked: false };
   scenario.ask("ApiKey", { keyId: "bot" }).replies("ApiKeyDetails", later);
 });
 
@@ -41,9 +41,12 @@ test.each([{ rights: 0 }, { accounts: " " }, { addresses: "" }, { expiresAtUs: u
   (empty) => {
     const { scenario } = given();
     const limits = { keyId: "bot", ...LIMITS, expiresAtUs: START_US + HOUR_US };
-    scenario.activate(LASTING_KEY_LIMITS - 1);
-    scenario.when("LimitApiKey", limits).replies("ApiKeyStored");
-    scenario.when("LimitApiKey", { ...limits, ...empty }).replies("ApiKeyStored");
+    // @before access 9
+    {
+      scenario.activate(LASTING_KEY_LIMITS - 1);
+      scenario.when("LimitApiKey", limits).replies("ApiKeyStored");
+      scenario.when("LimitApiKey", { ...limits, ...empty }).replies("ApiKeyStored");
+    }
     scenario.activate(LASTING_KEY_LIMITS);
     scenario.when("LimitApiKey", limits).replies("ApiKeyStored");
     scenario.when("LimitApiKey", { ...limits, ...empty }).isRejected("KeyLimitRemoved");
@@ -86,7 +89,7 @@ test("networks are addresses of both families, with a prefix that the family has
   expect([...bad, ...badOfSix].filter(isNetwork)).toEqual([]);
 });
 
-test("snapshots have the limits of keys, and those of earlier versions load without", () => {
+test("snapshots have the limits of keys", () => {
   const { scenario, access } = given();
   scenario.when("LimitApiKey", { keyId: "bot", ...LIMITS, expiresAtUs: START_US + HOUR_US });
   expect(recordState(loadState(new Access(), recordState(access)))).toEqual(recordState(access));

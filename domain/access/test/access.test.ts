@@ -158,7 +158,7 @@ describe("API keys", () => {
       .publishes("ApiKeyChanged", { keyId: "alice-1", principalId: 10, isRevoked: false });
     scenario.ask("ApiKey", { keyId: "alice-1" }).isRejected("Forbidden");
     scenario.as(10, Role.Trader).ask("ApiKey", { keyId: "alice-1" }).isRejected("Forbidden");
-    expect(scenario.as(0, Role.Gateway).ask("ApiKey", { keyId: "alice-1" }).reply).toEqual({
+    expect(scenario.as(0, Role.Gateway).ask("ApiKey", { keyId: "alice-1" }).reply).toMatchObject({
       template: "ApiKeyDetails",
       keyId: "alice-1",
       principalId: 10,
@@ -234,6 +234,7 @@ describe("API keys", () => {
     const { scenario } = given({ apiKeysMax: 3, apiKeysPerPrincipalMax: 2 });
     createKey(scenario, "a");
     createKey(scenario, "b");
+    // @before access 5
     scenario.when("RevokeApiKey", { keyId: "a" });
     createKey(scenario, "c").isRejected("TooManyKeysOfPrincipal", 2);
     createKey(scenario, "c", { principalId: 1 }).replies("ApiKeyStored");

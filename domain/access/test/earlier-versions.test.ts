@@ -27,6 +27,7 @@ function scenarioOf(access: Access, version: number): Scenario {
   return scenario.as(1, Role.Operator | Role.Gateway);
 }
 
+// @before access 3
 test("a snapshot of version 2 has no table of sign-ins or FIX sessions", () => {
   const access = new Access();
   const scenario = scenarioOf(access, Math.max(SIGN_INS, FIX_SESSIONS));
@@ -40,7 +41,7 @@ test("a snapshot of version 2 has no table of sign-ins or FIX sessions", () => {
   expect(recordState(access, 2)).toEqual(before);
 });
 
-test("those who have signed up may take the last tenth of the API keys only before version 6", () => {
+test("those who have signed up cannot take the last tenth of the API keys since version 6", () => {
   const tenthKeyIn = (version: number): Outcome => {
     const scenario = scenarioOf(new Access({ ...accessLimits, apiKeysMax: 10 }), version);
     const { principalId } = scenario.when("SignUp", {
@@ -53,11 +54,12 @@ test("those who have signed up may take the last tenth of the API keys only befo
     for (let nth = 1; nth < 10; nth++) create(nth).replies("ApiKeyStored");
     return create(10);
   };
+  // @before access 6
   tenthKeyIn(SIGN_UPS).replies("ApiKeyStored");
   tenthKeyIn(MILLION_CUSTOMERS).isRejected("TooManyApiKeys", 9);
 });
 
-test("a principal may have the id of an extension only before version 9", () => {
+test("a principal cannot have the id of an extension since version 9", () => {
   const principal = {
     principalId: principalOf({ schemaId: 601 }),
     roles: Roles.Trader,
@@ -66,6 +68,7 @@ test("a principal may have the id of an extension only before version 9", () => 
   };
   const createIn = (version: number): Outcome =>
     scenarioOf(new Access(), version).when("CreatePrincipal", principal);
+  // @before access 9
   createIn(RESERVED_PRINCIPALS - 1).replies("PrincipalStored");
   createIn(RESERVED_PRINCIPALS).isRejected("PrincipalIdOutOfRange", principal.principalId);
 });

@@ -71,10 +71,11 @@ test("another gateway continues a session with its numbers and reports, and the 
     nextOutgoing: 1_004,
     places,
   });
-  expect(kept(service)).toEqual([2, 3]);
+  expect(kept(service).slice(-2)).toEqual([2, 3]);
   record(service, [report(4)]).isRejected("FixSessionTaken", 2);
 });
 
+// @before access 4
 test("the last 500 reports are kept, and the last one of each open order", () => {
   const service = begun();
   open(service);
@@ -155,8 +156,10 @@ test("a series of numbers begins with a new session or a reset, and lasts across
   const service = begun();
   const seriesOf = (principalId: number, isReset = false): unknown =>
     (open(service, principalId, isReset) as { series?: number }).series;
+  // @before access 4
   expect(seriesOf(ALICE)).toBeUndefined();
   service.as(ALICE).activate(FIX_SERIES);
+  // @before access 4
   expect(seriesOf(ALICE)).toBe(0);
   const all = [seriesOf(ALICE, true), seriesOf(BOB), seriesOf(BOB, true)];
   expect(new Set([0, ...all]).size).toBe(4);

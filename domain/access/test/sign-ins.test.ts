@@ -154,6 +154,7 @@ describe("browser sessions", () => {
     session(scenario, "again").isRejected("UnknownBrowserSession");
   });
 
+  // @before access 4
   test("beyond the bound end the oldest one", () => {
     const { scenario } = given({ browserSessionsMax: 2 });
     for (const sessionId of ["a", "b", "c"]) begin(scenario, sessionId);
@@ -193,10 +194,19 @@ test("a person who signs in again and again ends no session of another, also aft
   expect(recordState(loadState(new Access(), state, SHARES), SHARES)).toEqual(state);
 });
 
-test("the tables grow with the activation, and not before", () => {
+test("when the table of browser sessions is full, somebody who has none ends the oldest one", () => {
+  const { scenario } = given({ browserSessionsMax: 2 });
+  scenario.activate(SHARES);
+  for (const name of ["a", "b", "c"]) begin(scenario, name, { kind: Mail, identity: `${name}@example.org` });
+  scenario.ask("BrowserSession", { sessionId: "a" }).isRejected("UnknownBrowserSession");
+  scenario.ask("BrowserSession", { sessionId: "b" }).replies("BrowserSessionDetails");
+});
+
+test("the tables have room for a million customers since version 6", () => {
   const { scenario, access } = given();
   const sizesOf = (service: Access): number[] => service.bounds().map(({ max }) => max);
   scenario.activate(SIGN_UPS);
+  // @before access 6
   expect(sizesOf(access)).toEqual([100_000, 200_000, 300_000]);
   scenario.activate(MILLION_CUSTOMERS);
   const loaded = loadState(new Access(), recordState(access, MILLION_CUSTOMERS), MILLION_CUSTOMERS);

@@ -34,8 +34,10 @@ export class BlockChanges {
 
   private blockOfSender(context: Context): Block {
     const { actor } = this.extensions;
+    // @before accounts 6
     const version = context.versionOf?.(accountsContract.schemaId) ?? context.version;
-    if (version < OWNED_BLOCKS || actor?.isLegacy === true) return UNOWNED_BLOCK;
+    if (version < OWNED_BLOCKS) return UNOWNED_BLOCK;
+    if (actor?.isLegacy === true) return UNOWNED_BLOCK;
     return actor === undefined ? OPERATORS_BLOCK : { extension: actor.name, reason: "" };
   }
 }

@@ -1,8 +1,10 @@
 import { Role } from "../../contract/context.ts";
 import type { ContractDefinition } from "../../contract/contract.ts";
 import { ascii, bool, group, u32 } from "../../contract/fields.ts";
-import { OWNED_BLOCKS as since } from "../accounts-versions.ts";
+import { OWNED_BLOCKS } from "../accounts-versions.ts";
 import { extensionName } from "../custody/custody-definitions.ts";
+
+const since = OWNED_BLOCKS;
 
 const accountId = u32("the account");
 

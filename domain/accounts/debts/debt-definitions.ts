@@ -1,10 +1,12 @@
 import { Role } from "../../contract/context.ts";
 import type { ContractDefinition } from "../../contract/contract.ts";
 import { ascii, group, id, optional, u32, u53 } from "../../contract/fields.ts";
-import { DEBTS as since } from "../accounts-versions.ts";
+import { DEBTS } from "../accounts-versions.ts";
 import { ownersText } from "../personal-texts.ts";
 import { extensionName } from "../custody/custody-definitions.ts";
 import { NOTE_BYTES, REFERENCE_BYTES } from "../funding/funding-definitions.ts";
+
+const since = DEBTS;
 
 /** Most debts in a reply, and that one command pays. */
 export const DEBT_PAGE_ROWS = 100;

@@ -1,7 +1,9 @@
 import { Role } from "../../contract/context.ts";
 import type { ContractDefinition } from "../../contract/contract.ts";
 import { bool } from "../../contract/fields.ts";
-import { DEMO_MARK as since } from "../accounts-versions.ts";
+import { DEMO_MARK } from "../accounts-versions.ts";
+
+const since = DEMO_MARK;
 
 /** Part of the accounts contract: whether the ledger's money is invented. */
 export const demo = {

@@ -14,13 +14,12 @@ import {
   RejectionCode,
   WithdrawalStatus,
 } from "../accounts-messages.ts";
-import { FORGOTTEN_REFERENCES, FUNDING, ONCE_BY_REFERENCE } from "../accounts-versions.ts";
+import { FORGOTTEN_REFERENCES, FUNDING } from "../accounts-versions.ts";
 import { EXTERNAL_ACCOUNT } from "../accounts.ts";
 import type { Debts } from "../debts/debts.ts";
 import type { Ledger } from "../ledger.ts";
 import type { Movements, Origin } from "../movements.ts";
 import type { WithdrawalLimits } from "../withdrawal-limits.ts";
-import { collectsDebtByReversal } from "../legacy/debts-by-reversal.ts";
 import { DepositReferences, type ReferencesCopy } from "./deposit-references.ts";
 import { NOTE_BYTES, WITHDRAWALS_OF_ACCOUNT_MAX } from "./funding-definitions.ts";
 import { isOpen, type Withdrawal, WithdrawalBook } from "./withdrawal-book.ts";
@@ -62,7 +61,7 @@ export class Funding {
     private readonly ledger: Ledger,
     private readonly movements: Movements,
     private readonly limits: WithdrawalLimits,
-    private readonly extensions: Extensions,
+    protected readonly extensions: Extensions,
     tableLimits: FundingLimits = fundingLimits,
     private readonly debts?: Debts,
   ) {
@@ -96,24 +95,9 @@ export class Funding {
 
   onReverseDeposit(command: Decoder<"ReverseDeposit">, context: Context): void {
     const { accountId, assetId, amount, reference } = command;
-    const { ledger, movements } = this;
-    if (!movements.mayMove(accountId, assetId, amount, context)) return;
+    if (!this.movements.mayMove(accountId, assetId, amount, context)) return;
     if (!isReference(reference)) return context.reject(RejectionCode.BadReference);
-    const isOnce = context.version >= ONCE_BY_REFERENCE && !collectsDebtByReversal(this.extensions);
-    if (isOnce) {
-      const deposit = this.references.find(reference);
-      if (deposit?.accountId !== accountId || deposit.assetId !== assetId || deposit.amount < amount) {
-        return context.reject(RejectionCode.UnknownDeposit);
-      }
-      const { reversedAmount } = deposit;
-      if (reversedAmount === amount) return movements.confirm(accountId, assetId, context);
-      if (reversedAmount > 0) return context.reject(RejectionCode.AlreadyReversed, reversedAmount);
-    }
-    const code = ledger.transfer(accountId, EXTERNAL_ACCOUNT, assetId, amount);
-    if (code !== 0) return context.reject(code, ledger.freeOf(accountId, assetId));
-    if (isOnce) this.references.reverse(reference, amount);
-    movements.confirm(accountId, assetId, context);
-    movements.publish(accountId, assetId, amount, BalanceReason.Withdrawal, context, { reference });
+    this.reverse(command, context);
   }
 
   onRequestWithdrawal(command: Decoder<"RequestWithdrawal">, context: Context): void {
@@ -288,6 +272,33 @@ export class Funding {
         return same.reduce((sum, { amount }) => sum + amount, 0) > this.ledger.heldOf(accountId, assetId);
       })
       .map(({ withdrawalId }) => `withdrawal ${withdrawalId}: its money is not held`);
+  }
+
+  /** Reverses a deposit once, however often the command is repeated. */
+  protected reverse(command: Decoder<"ReverseDeposit">, context: Context): void {
+    const { accountId, assetId, amount, reference } = command;
+    const deposit = this.references.find(reference);
+    if (deposit?.accountId !== accountId || deposit.assetId !== assetId || deposit.amount < amount) {
+      return context.reject(RejectionCode.UnknownDeposit);
+    }
+    const { reversedAmount } = deposit;
+    if (reversedAmount === amount) return this.movements.confirm(accountId, assetId, context);
+    if (reversedAmount > 0) return context.reject(RejectionCode.AlreadyReversed, reversedAmount);
+    if (this.takeBack(command, context)) this.references.reverse(reference, amount);
+  }
+
+  /** @returns false if it has rejected the command */
+  protected takeBack(command: Decoder<"ReverseDeposit">, context: Context): boolean {
+    const { accountId, assetId, amount, reference } = command;
+    const { ledger, movements } = this;
+    const code = ledger.transfer(accountId, EXTERNAL_ACCOUNT, assetId, amount);
+    if (code !== 0) {
+      context.reject(code, ledger.freeOf(accountId, assetId));
+      return false;
+    }
+    movements.confirm(accountId, assetId, context);
+    movements.publish(accountId, assetId, amount, BalanceReason.Withdrawal, context, { reference });
+    return true;
   }
 
   /** The check of a request, an approval and an export. @returns false if it has rejected the command */

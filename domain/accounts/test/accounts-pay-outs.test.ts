@@ -24,6 +24,7 @@ test("a clerk pays out what an account got back for tickets, once, and nothing e
   expect(payOut(1)).toMatchObject({ rejection: "NotOwed", value: 0 });
 });
 
+// @before accounts 3
 test("a clerk pays nothing out before version 3", () => {
   const service = accountsService(new AccountsOffice(new Ledger()));
   const scenario = new Scenario({ service, contract: accountsContract, codecs: accountsCodecs });

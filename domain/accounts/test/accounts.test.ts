@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { AMOUNT_MAX, AccountsRejection, EXTERNAL_ACCOUNT } from "../accounts.ts";
-import { hasRoom } from "../accounts-limits.ts";
+import { hasDenseRoom } from "../legacy/dense-ledger.ts";
 import { accountsContract } from "../accounts-contract.ts";
 import { accountsCodecs, BalanceReason } from "../accounts-messages.ts";
 import { createAccounts } from "../accounts-service.ts";
@@ -98,11 +98,11 @@ describe("the ledger in its use by other services", () => {
     expect(ledger.violations()).toEqual([]);
   });
 
+  // @before accounts 5
   test("version 1 has room for a million accounts, and version 2 for 67 million", () => {
-    const [first, second] = [{ version: 1 }, { version: 2 }];
-    expect([hasRoom(2 ** 20, 4, first), hasRoom(2 ** 20 + 1, 4, first)]).toEqual([true, false]);
-    expect([hasRoom(2 ** 20, 16, first), hasRoom(2 ** 20, 17, first)]).toEqual([true, false]);
-    expect([hasRoom(2 ** 26, 4, second), hasRoom(2 ** 26 + 1, 4, second)]).toEqual([true, false]);
+    expect([hasDenseRoom(2 ** 20, 4, 1), hasDenseRoom(2 ** 20 + 1, 4, 1)]).toEqual([true, false]);
+    expect([hasDenseRoom(2 ** 20, 16, 1), hasDenseRoom(2 ** 20, 17, 1)]).toEqual([true, false]);
+    expect([hasDenseRoom(2 ** 26, 4, 2), hasDenseRoom(2 ** 26 + 1, 4, 2)]).toEqual([true, false]);
   });
 
   test("every sequence of operations conserves money, and no balance falls below zero", async () => {
@@ -199,9 +199,11 @@ describe("the accounts service", () => {
     scenario.when("Deposit", { accountId: 1, assetId: 9, amount: 1 }).isRejected("UnknownAsset", 9);
     scenario.when("Deposit", { accountId: 1, assetId: 1, amount: 0 }).isRejected("AmountOutOfRange", 0);
     scenario.when("Deposit", { accountId: 1, assetId: 1, amount: AMOUNT_MAX }).isRejected("AmountOutOfRange");
+    // @before accounts 5
     for (let assetId = 3; assetId <= 255; assetId++) {
       scenario.when("CreateAsset", { code: `A${assetId}`, decimals: 0 }).replies("AssetCreated", { assetId });
     }
+    // @before accounts 5
     scenario.when("CreateAsset", { code: "LAST", decimals: 0 }).isRejected("LedgerFull");
   });
 

@@ -9,6 +9,7 @@ import { Role } from "../../contract/context.ts";
 import { Scenario } from "../../contract/test/scenario.ts";
 import { recordState } from "../../contract/test/state-record.ts";
 
+// @before accounts 4
 test("a snapshot of version 3 has no table of deposit references", () => {
   const ledger = new Ledger();
   const deposit = {

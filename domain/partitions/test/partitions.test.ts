@@ -27,6 +27,7 @@ test("a register with 255 assets is copied and read in one page", () => {
   expect(reply!["assets"]).toHaveLength(255);
 });
 
+// @before partitions 2
 test("version 1 refuses a register with more than 255 assets as a whole", () => {
   const scenario = opened();
   const copied = { firstAssetId: 1, firstAccountId: 1, assets: assetsNamed(256), accounts: [] };

@@ -17,6 +17,7 @@ import { PLAIN_DUPLICATES } from "../ticketing-versions.ts";
 export type BankOffice = Pick<
   Office,
   | "limits"
+  | "legacy"
   | "bank"
   | "expectations"
   | "ledgerBook"
@@ -41,7 +42,6 @@ export class OfficeBooks implements Books<Rejection> {
   readonly journal: Journal<Rejection>;
   readonly now: number;
   readonly principalId: number;
-  readonly passesOnReferences: boolean;
   readonly limits: Books<Rejection>["limits"];
   /** True once this request has paid for seats that are gone. */
   isLate = false;
@@ -52,9 +52,11 @@ export class OfficeBooks implements Books<Rejection> {
   ) {
     const { knownTransfersMax: entriesMax, openTransfersMax: waitingMax } = office.limits;
     ({ now: this.now, principalId: this.principalId } = context);
-    this.passesOnReferences = context.version < PLAIN_DUPLICATES;
     this.limits = { entriesMax, waitingMax, keptFromDay: OPENING_DAY };
-    this.journal = new Journal(office.bank, this);
+    this.journal =
+      context.version < PLAIN_DUPLICATES
+        ? new office.legacy.GuessingJournal(office.bank, this)
+        : new Journal(office.bank, this);
   }
 
   expected(entry: Entry): Part[][] {

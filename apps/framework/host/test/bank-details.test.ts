@@ -3,7 +3,7 @@ import AdmZip from "adm-zip";
 import { expect, test } from "vitest";
 import { exactText, movementOf } from "../features/bank/balances.ts";
 import { readStatement, type Statement } from "../features/bank/bank-file.ts";
-import { asReleased } from "../features/bank/legacy/released-line.ts";
+import { asReleased } from "../features/bank/fingerprints/released-line.ts";
 import { paymentsIn } from "../features/bank/transfer-reference.ts";
 import { filesIn } from "../node/files/text-file.ts";
 

@@ -5,7 +5,7 @@ import { cutToBytes } from "@lockstep/domain/contract/values/text";
 import { fileIdIn, payoutIdIn } from "@lockstep/domain/ticketing/ledger/payout-ids";
 import { BankFileError, isIncoming, type StatementLine } from "@lockstep/host/features/bank/bank-entry";
 import { filesNamedBy, type Named, type Row } from "@lockstep/host/features/bank/journal/rows";
-import { asReleased } from "@lockstep/host/features/bank/legacy/released-line";
+import { asReleased } from "@lockstep/host/features/bank/fingerprints/released-line";
 import { identityOf, paymentsOf } from "@lockstep/host/features/bank/transfer-identity";
 import { minorUnitsOf } from "@lockstep/host/features/bank/written-amount";
 

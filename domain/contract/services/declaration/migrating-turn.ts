@@ -51,6 +51,7 @@ export function migratingTurn(turn: Turn): MigratingTurn | undefined {
 export class MigratingTurn {
   private readonly runner: MigrationRunner;
   private readonly waiting: WaitingHandlers;
+  // @before accounts 7
   private readonly unguarded: UnguardedMigrations;
   /** First version with this invariant: that of the first migration which no earlier release has numbered. */
   private readonly since: number;
@@ -59,6 +60,7 @@ export class MigratingTurn {
     const { declaration, numbers, tables } = turn.model;
     this.runner = new MigrationRunner(turn);
     this.waiting = new WaitingHandlers(tables);
+    // @before accounts 7
     this.unguarded = new UnguardedMigrations(declaration, numbers, turn);
     const { migrationRows } = numbers.state;
     this.since = migrationRows === undefined ? Infinity : (migrationRows.since ?? 0);
@@ -72,7 +74,11 @@ export class MigratingTurn {
   }
 
   onVersionActivated(context: Context): void {
-    if (context.version < this.since) return this.unguarded.onVersionActivated(context);
+    if (context.version < this.since) {
+      // @before accounts 7
+      this.unguarded.onVersionActivated(context);
+      return;
+    }
     const { runner } = this;
     const due = runner.migrations.filter(({ since }) => since === context.version);
     if (due.length === 0 && !this.isBusy(context.version)) return;
@@ -84,7 +90,11 @@ export class MigratingTurn {
   }
 
   runSlice(context: Context): void {
-    if (context.version < this.since) return this.unguarded.runSlice(context);
+    if (context.version < this.since) {
+      // @before accounts 7
+      this.unguarded.runSlice(context);
+      return;
+    }
     const { runner, turn } = this;
     const slice = occasionOf(context, SLICE_ROWS);
     runner.runBefore(Infinity, slice);

@@ -48,7 +48,7 @@ export interface StatementLine extends BankEntry {
   readonly batch?: Batch;
   /** Value date of a camt or MT940 entry, as `YYYY-MM-DD`; empty if it has none. */
   readonly valuedOn?: string;
-  /** Values that were read otherwise up to version 5, whose fingerprints are stored. */
+  /** Values of which fingerprints are made, where they differ from those above. */
   readonly released?: Partial<StatementLine>;
   /** The texts of which fingerprints are made, if the guessed encoding gives others. */
   readonly fingerprinted?: Partial<StatementLine>;

@@ -18,8 +18,8 @@ import { detectColumns } from "./column-detection.ts";
 import type { Layouts, TablePreview } from "./column-mapping.ts";
 import { rowsInTable } from "./csv-file.ts";
 import { tableIn } from "./csv-table.ts";
-import { fingerprintedText, withFingerprintsOf } from "./legacy/fingerprinted-text.ts";
-import { inReleasedOrder } from "./legacy/released-line.ts";
+import { fingerprintedText, withFingerprintsOf } from "./fingerprints/fingerprinted-text.ts";
+import { inReleasedOrder } from "./fingerprints/released-line.ts";
 import { isMt940, rowsInMt940 } from "./mt940-file.ts";
 import {
   checkEntryCounts,

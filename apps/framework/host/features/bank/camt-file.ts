@@ -12,7 +12,7 @@ import {
 } from "./bank-entry.ts";
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import { referencesOf } from "./entry-references.ts";
-import { asReleased, withReleased, withReleasedWhole } from "./legacy/released-line.ts";
+import { asReleased, withReleased, withReleasedWhole } from "./fingerprints/released-line.ts";
 import { idOf } from "./transfer-identity.ts";
 import { decimalOf } from "./written-amount.ts";
 

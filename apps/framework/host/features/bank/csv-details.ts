@@ -6,7 +6,7 @@ import type { Row } from "./csv-rows.ts";
 import type { Table } from "./csv-table.ts";
 import { countIn, sepaDetails } from "./entry-details.ts";
 import { referencesOf } from "./entry-references.ts";
-import { withReleased } from "./legacy/released-line.ts";
+import { withReleased } from "./fingerprints/released-line.ts";
 
 type Detail = keyof typeof DETAIL_NAMES;
 

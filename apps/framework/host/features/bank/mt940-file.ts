@@ -10,8 +10,8 @@ import {
 } from "./bank-entry.ts";
 import { countIn, detailsIn, type EntryDetails } from "./entry-details.ts";
 import { referencesOf, withoutRowNumbers } from "./entry-references.ts";
-import { releasedTexts } from "./legacy/mt940-texts.ts";
-import { withReleased } from "./legacy/released-line.ts";
+import { releasedTexts } from "./fingerprints/mt940-texts.ts";
+import { withReleased } from "./fingerprints/released-line.ts";
 import { idOf } from "./transfer-identity.ts";
 import { decimalOf } from "./written-amount.ts";
 

@@ -13,13 +13,14 @@ export function isDeveloped(): boolean {
 }
 
 /** Prepares a declared service for the log of `lockstep dev`, if it runs there. */
-export function devService(service: Service, { version, strictSince = version + 1 }: Numbers): Service {
+export function devService(service: Service, numbers: Numbers): Service {
   if (!isDeveloped()) return service;
   const newEffects = JSON.parse(process.env[NEW_EFFECTS] ?? "{}") as NewEffects;
   for (const kind of service.effectKinds?.values() ?? []) {
     kind.afterPosition = newEffects[`${service.name}.${kind.declaredName}`] ?? -1;
   }
-  return service.optional === undefined && strictSince > 2
-    ? fromTheBeginning(service, strictSince - 1)
-    : service;
+  const { version, strictSince = version + 1 } = numbers;
+  // @before accounts 6
+  if (service.optional === undefined && strictSince > 2) return fromTheBeginning(service, strictSince - 1);
+  return service;
 }

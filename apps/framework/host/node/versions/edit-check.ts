@@ -37,7 +37,9 @@ export async function checkEdits(
   versionsIn: typeof activatedVersions = activatedVersions,
 ): Promise<void> {
   const notes = readServiceNotes(directory);
-  if (notes === undefined) return checkLostData(application, directory);
+  // @before accounts 6
+  if (notes === undefined) checkLostData(application, directory);
+  if (notes === undefined) return;
   for (const service of declaredServicesOf(application)) {
     const note =
       notes.find(({ numbers }) => numbers.schemaId === service.numbers.schemaId) ??

@@ -54,6 +54,7 @@ export function bankRoutes(app: FastifyInstance): void {
         upload,
         account: await requests.methodOf(upload.assetId),
         nowUs: app.authenticator.nowMs * 1_000,
+        // @before customers 2
         hasJournal:
           (await unless(
             ["UNSUPPORTED", "INVALID_MESSAGE"],

@@ -14,7 +14,7 @@ import {
 } from "@lockstep/host/features/bank/journal/rows";
 import { dayReader } from "@lockstep/host/features/bank/written-days";
 import type { Sent, StatementUpload, UploadedStatement } from "../api.ts";
-import { fingerprinter } from "./legacy/upload-before-journal.ts";
+import { fingerprinter } from "./entry-fingerprints.ts";
 import { dayOf, isBookable, lastBookingDay } from "../service/days.ts";
 import { KEPT_DAYS } from "../service/model.ts";
 import { accountIn, paymentFileIn, withdrawalIn } from "../service/references.ts";
@@ -29,6 +29,7 @@ export interface StatementTask {
   };
   readonly nowUs: number;
   /** False until version 2 is active. */
+  // @before customers 2
   readonly hasJournal: boolean;
 }
 
@@ -97,6 +98,7 @@ function entriesOf({ lines, skipped: others, accounts = [] }: Statement, task: S
     const { kind, place = "", payer, text, purpose, isCredit = false } = line;
     const isPending = kind === "pending";
     if (isPending && !isCredit) return skip(SKIP_REASONS.pending);
+    // @before customers 2
     if (kind === "collective" && isCredit && !task.hasJournal) return skip(SKIP_REASONS.collective);
     const day = isPending ? dayOf(task.nowUs) : checkedDay(readDay(line.bookedOn), place, task);
     const amount = (isCredit ? 1 : -1) * amountOf(line, place, task);
@@ -129,11 +131,12 @@ function entriesOf({ lines, skipped: others, accounts = [] }: Statement, task: S
     day: readDay(balance.day),
     amount: amountOf(balance, "A balance", task),
   }));
-  const balances = lists.flatMap(({ closing }) =>
-    closing === undefined || (closing.isInterim && !task.hasJournal)
-      ? []
-      : [{ assetId, day: checkedDay(closing.day, "The closing balance", task), balance: closing.amount }],
-  );
+  const balances = lists.flatMap(({ closing }) => {
+    if (closing === undefined) return [];
+    // @before customers 2
+    if (closing.isInterim && !task.hasJournal) return [];
+    return [{ assetId, day: checkedDay(closing.day, "The closing balance", task), balance: closing.amount }];
+  });
   return { entries, balances, skipped, lists, rowOf };
 }
 

@@ -15,6 +15,7 @@ export async function uploadStatement(task: StatementTask, ask: Ask): Promise<Up
   const { assetId, isPreview = false } = task.upload;
   const { lists, rowOf, ...statement } = readEntries(task);
   if (statement.problem !== undefined) return statement;
+  // @before customers 2
   if (!task.hasJournal) return isPreview ? statement : uploadBeforeJournal(requests, statement);
   try {
     const outcomes = await uploadToJournal(portOf(requests), { assetId, lists, isPreview });

@@ -4,6 +4,7 @@ import { Journal } from "@lockstep/domain/bank/journal";
 import { EntryState, Target } from "@lockstep/domain/bank/journal-fields";
 import { type Entry, type Posting, postingsInForce } from "@lockstep/domain/bank/journal-state";
 import type { Refusal } from "@lockstep/host/index";
+import { legacy } from "./added-legacy.ts";
 import { addToTotals, book, differenceIdOf } from "./books.ts";
 import { dayOf, keptSince } from "./days.ts";
 import { addDeposit, charge, receive, release, reverse } from "./deposits.ts";
@@ -29,7 +30,9 @@ const REJECTIONS = {
 } as const;
 
 export const journalOf = (context: Writing): Journal<Refusal> =>
-  new Journal(context.state, new CustomerBooks(context));
+  context.version < PLAIN_DUPLICATES
+    ? new legacy.GuessingJournal(context.state, new CustomerBooks(context))
+    : new Journal(context.state, new CustomerBooks(context));
 
 /** Erases the texts of the entries that staff have assigned to a customer, and of the waiting ones that name her. */
 export function forgetEntriesOf(context: Writing, accountId: number): void {
@@ -77,12 +80,10 @@ export function eraseUnusedText({ state, version, erase }: Writing, contentId: n
 class CustomerBooks implements Books<Refusal> {
   readonly now: number;
   readonly principalId: number;
-  readonly passesOnReferences: boolean;
   readonly limits: Books<Refusal>["limits"];
 
   constructor(private readonly context: Writing) {
     ({ now: this.now, principalId: this.principalId } = context);
-    this.passesOnReferences = context.version < PLAIN_DUPLICATES;
     this.limits = {
       entriesMax: ROWS_MAX,
       waitingMax: DIFFERENCES_MAX,

@@ -1,10 +1,10 @@
 // The end of a customer's life. Amounts, times and references stay, because the books need them.
 import { OWNER_KEY } from "@lockstep/domain/accounts/personal-texts";
 import { bool, whenAbsent } from "@lockstep/host/index";
+import { legacy } from "./added-legacy.ts";
 import { forgetEntriesOf } from "./bank-books.ts";
 import { BY_STAFF, command, type Looking, record, type Writing } from "./handlers.ts";
 import { accountId, DepositStatus, note } from "./model.ts";
-import * as version1 from "./legacy/own-standing.ts";
 import { blocksOf, isClosed, setBlock } from "./standing.ts";
 import { ALL_ACCOUNTS, PERSONAL_DATA } from "./versions.ts";
 
@@ -70,10 +70,12 @@ function accountsOf({ ask, version }: Looking, ownerPrincipalId: number): { read
 /** Open orders and withdrawals hold money, so they count as a balance. */
 function isEmpty(context: Looking, accountId: number): boolean {
   const { state, ask } = context;
+  // The migration may still be under way.
+  // @before customers 2
+  if (legacy.ownDebtsOf(context, accountId).length > 0) return false;
   return (
     ask("accounts.balances", { accountId, pageSize: 1 }).balances.length === 0 &&
     !blocksOf(context, accountId).includes("debt") &&
-    version1.debtsOf(context, accountId).length === 0 && // The migration may still be under way.
     state.deposits.find("byAmount", { accountId, status: { lte: DepositStatus.Held } }, { limit: 1 })
       .length === 0
   );

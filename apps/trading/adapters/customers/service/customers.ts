@@ -42,17 +42,16 @@ export const customerCommands = {
     ...BY_GATEWAY,
     doc: "Records a customer's sign-in. The first one after a sign-up opens the account, so a sign-up that was interrupted completes itself.",
     fields: { principalId, name, mail, method, network },
-    handle({ principalId, name, method, network, ...given }, context) {
+    handle({ principalId, name, method, network, mail }, context) {
       const { state, now, send, publish } = context;
-      const mail = context.version < SHARED_FACTS ? given.mail : "";
       let accountId = state.customers.find("byPrincipal", { principalId }).at(0)?.[0];
       if (accountId === undefined) {
         if (principalId < FIRST_SIGNED_UP_ID) return;
         ({ accountId } = send("accounts.open-account", { ownerPrincipalId: principalId }));
-        state.customers.set(accountId, { principalId, name, mail, joinedAtUs: now });
+        state.customers.set(accountId, { principalId, name, joinedAtUs: now });
         settle(context, accountId);
       }
-      state.customers.get(accountId)!.mail ||= mail;
+      if (context.version < SHARED_FACTS) state.customers.get(accountId)!.mail ||= mail;
       publish("SignedIn", { accountId, method, network });
     },
   }),

@@ -1,10 +1,10 @@
 // What customers owe. The accounts service keeps it.
 import type { ChangedDebt, Collection } from "@lockstep/domain/accounts/accounts-hooks";
+import { legacy } from "./added-legacy.ts";
 import { addToTotals } from "./books.ts";
 import { dayOf, keptSince } from "./days.ts";
 import { allPages, differenceOf } from "./debt-differences.ts";
 import { type Changing, type Looking, record } from "./handlers.ts";
-import * as version1 from "./legacy/own-standing.ts";
 import { NAME } from "./model.ts";
 import { stopUnpaid } from "./payout-check.ts";
 import { PERSONAL_DATA, SHARED_FACTS } from "./versions.ts";
@@ -20,7 +20,7 @@ export interface Debt {
 
 /** Lists what an account still owes to anybody. */
 export function debtsOf(context: Looking, accountId: number): Debt[] {
-  if (context.version < SHARED_FACTS) return version1.debtsOf(context, accountId);
+  if (context.version < SHARED_FACTS) return legacy.ownDebtsOf(context, accountId);
   return allPages((page) => context.ask("accounts.debts", { accountId, ...page })).map((debt) => ({
     ...debt,
     differenceId: debt.extension === NAME ? debt.label : "",

@@ -5,6 +5,7 @@
  * refused: what the customer's level does not allow is held.
  */
 import { enumOf, group, id, optional, type Refusal, u32, utf8 } from "@lockstep/host/index";
+import { legacy } from "./added-legacy.ts";
 import { addToTotals, book, close } from "./books.ts";
 import { dayOf, keptSince, startOfDay, timeOf } from "./days.ts";
 import {
@@ -34,7 +35,6 @@ import {
 } from "./model.ts";
 import { depositReference } from "./references.ts";
 import { debtsOf, freeMoney } from "./debts.ts";
-import * as version1 from "./legacy/own-standing.ts";
 import { levelOf } from "./levels.ts";
 import { notifyOfRecall } from "./notices.ts";
 import { isClosed, settle } from "./standing.ts";
@@ -219,7 +219,7 @@ export function reverse(context: Changing, depositId: number, day: string): void
 
 /** Takes from a customer what the bank has taken from the venue. Money in orders and unpaid withdrawals is not spent yet. */
 export function charge(context: Changing, differenceId: string, payment: Payment, day: string): void {
-  if (context.version < SHARED_FACTS) return version1.charge(context, differenceId, payment, day);
+  if (context.version < SHARED_FACTS) return legacy.chargeOwnDebt(context, differenceId, payment, day);
   const { accountId, assetId, amount, reference } = payment;
   freeMoney(context, payment, "A deposit was reversed");
   const debt = { accountId, assetId, amount, reference, label: differenceId, dueAtUs: timeOf(day) };

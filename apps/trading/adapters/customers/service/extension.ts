@@ -1,4 +1,5 @@
 import { defineExtension, EffectFailed } from "@lockstep/host/index";
+import { addLegacy } from "./added-legacy.ts";
 import { journalOf } from "./bank-books.ts";
 import { closureCommands } from "./closure.ts";
 import { customerCommands, customerQueries } from "./customers.ts";
@@ -6,8 +7,7 @@ import { afterDebt } from "./debts.ts";
 import { depositCommands, depositQueries, storeAddress } from "./deposits.ts";
 import { destinationCommands, destinationQueries } from "./destinations.ts";
 import { announceDestination, notifyCustomer } from "./emails.ts";
-import { moveFingerprints, moveUnassigned } from "./legacy/before-journal.ts";
-import { keepFile } from "./legacy/open-files.ts";
+import * as legacy from "./legacy/legacy.ts";
 import {
   address,
   channels,
@@ -33,6 +33,8 @@ import { afterWithdrawalLimit, recordFunding, recordTransfer } from "./staff-act
 import { afterBlock, settle } from "./standing.ts";
 import { statementCommands, statementQueries } from "./statements.ts";
 import { afterWithdrawal, withdrawalCommands, withdrawalQueries } from "./withdrawals.ts";
+
+addLegacy(legacy);
 
 export const customersExtension = defineExtension(product, {
   name: NAME,
@@ -83,10 +85,20 @@ export const customersExtension = defineExtension(product, {
   },
   beforeEncryption,
   migrations: {
-    KeepFiles: { table: "batches", handle: ({ key }, context) => keepFile(context, key) },
+    // @before customers 2
+    KeepFiles: { table: "batches", handle: ({ key }, context) => legacy.keepFile(context, key) },
+    // @before customers 2
     HandOverFacts: { table: "customers", handle: ({ key }, context) => settle(context, key) },
-    MoveUnassigned: { table: "differences", handle: ({ key }, context) => moveUnassigned(context, key) },
-    MoveFingerprints: { table: "entries", handle: ({ key }, context) => moveFingerprints(context, key) },
+    // @before customers 2
+    MoveUnassigned: {
+      table: "differences",
+      handle: ({ key }, context) => legacy.moveUnassigned(context, key),
+    },
+    // @before customers 2
+    MoveFingerprints: {
+      table: "entries",
+      handle: ({ key }, context) => legacy.moveFingerprints(context, key),
+    },
   },
   timers: {
     RecallNoticeDue: {

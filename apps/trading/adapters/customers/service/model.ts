@@ -225,7 +225,7 @@ export const state = {
   customers: table(
     accountId,
     {
-      ...customerFields, // Only version 1 stores mail, isSuspended and isLocked.
+      ...customerFields, // Since version 2, mail, isSuspended and isLocked stay blank.
       levelAtUs: time("time of the last decision on the level"),
       isLocked: bool("true if this extension has suspended the account"),
     },
@@ -273,7 +273,7 @@ export const state = {
     ...postalFields,
   }),
   ...journalTables,
-  // Only version 1 has rows here.
+  // Since version 2, this table is empty. It keeps its place in the stored state.
   entries: table(
     id("statement entry"),
     {

@@ -5,9 +5,8 @@
  * orders of all accounts.
  */
 import type { ChangedBlock } from "@lockstep/domain/accounts/accounts-hooks";
+import { legacy } from "./added-legacy.ts";
 import { type Changing, type Looking, record } from "./handlers.ts";
-import { handOver } from "./legacy/hand-over.ts";
-import * as version1 from "./legacy/own-standing.ts";
 import { levelOf } from "./levels.ts";
 import { NAME } from "./model.ts";
 import { notify } from "./notices.ts";
@@ -25,7 +24,7 @@ export function blocksOf({ ask }: Looking, accountId: number): Reason[] {
 
 /** True for a customer who is suspended, closed or in debt. */
 export function isBlocked(context: Looking, accountId: number): boolean {
-  if (context.version < SHARED_FACTS) return version1.isBlocked(context, accountId);
+  if (context.version < SHARED_FACTS) return legacy.hasOwnBlock(context, accountId);
   return blocksOf(context, accountId).some((reason) => reason !== "level" && reason !== "other");
 }
 
@@ -34,15 +33,17 @@ export const isClosed = (context: Looking, accountId: number): boolean =>
 
 /** Sets a block and cancels the account's orders, or lifts it. */
 export function setBlock(context: Changing, accountId: number, reason: OwnReason, isSet: boolean): void {
-  handOver(context, accountId);
+  // @before customers 2
+  legacy.handOver(context, accountId);
   context.commit("accounts.set-block", { accountId, reason, isSet });
   if (isSet) context.commit("exchange.cancel-all-orders", { accountId });
 }
 
 /** Pays debts from free money, and sets or lifts the level's block. Call it after each change of a customer's level or money. */
 export function settle(context: Changing, accountId: number): void {
-  if (context.version < SHARED_FACTS) return version1.settle(context, accountId);
-  handOver(context, accountId);
+  if (context.version < SHARED_FACTS) return legacy.settleOwnDebts(context, accountId);
+  // @before customers 2
+  legacy.handOver(context, accountId);
   const [blocks, { mayTrade }] = [blocksOf(context, accountId), levelOf(context, accountId)];
   if (blocks.includes("level") === mayTrade) setBlock(context, accountId, "level", !mayTrade);
   if (blocks.includes("debt")) context.commit("accounts.pay-debts", { accountId });

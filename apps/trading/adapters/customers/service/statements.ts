@@ -19,7 +19,7 @@ import {
 } from "@lockstep/domain/bank/journal-queries";
 import { withoutTokens } from "@lockstep/domain/contract/values/personal";
 import { bool, enumOf, optional, personal, type Refusal, u32, u53, whenAbsent } from "@lockstep/host/index";
-import { assignBeforeJournal, bookBeforeJournal } from "./legacy/before-journal.ts";
+import { legacy } from "./added-legacy.ts";
 import { chargeFor, eraseUnusedText, forgetRepeatOfErased, journalOf } from "./bank-books.ts";
 import { addToTotals, differenceIdOf, entryIdIn } from "./books.ts";
 import { isBookable } from "./days.ts";
@@ -87,7 +87,7 @@ export const statementCommands = {
     handle(entry, context) {
       const refusal = checkEntry(context, entry);
       if (refusal !== undefined) return refusal;
-      const book = context.version >= BANK_JOURNAL ? bookSingle : bookBeforeJournal;
+      const book = context.version >= BANK_JOURNAL ? bookSingle : legacy.bookBeforeJournal;
       const answer = entry.amount === 0 ? { booking: Booking.Known } : book(entry, context);
       eraseUnusedText(context, entry.contentId);
       return answer;
@@ -109,9 +109,9 @@ export const statementCommands = {
         return context.reject("NotAssignable");
       }
       if (stored === undefined) return assign(entryId, assignment, context);
-      return stored.cause === Cause.Unassigned
-        ? assignBeforeJournal(assignment, context)
-        : chargeLoss(assignment, context);
+      // @before customers 2
+      if (stored.cause === Cause.Unassigned) return legacy.assignBeforeJournal(assignment, context);
+      return chargeLoss(assignment, context);
     },
   }),
 
@@ -171,7 +171,11 @@ export const statementQueries = {
     doc: "Lists what an upload needs to recognise the entries of a period.",
     fields: knownEntriesFields,
     reply: knownEntriesReply,
-    handle: (page, context) => checkMigrated(context) ?? knownEntries(context.state, page),
+    handle(page, context) {
+      // @before customers 2
+      if (isMigrating(context)) return context.reject("UploadOvertaken");
+      return knownEntries(context.state, page);
+    },
   }),
 
   JournalEntries: query({
@@ -188,11 +192,14 @@ function checkEntry(
 ): Refusal | undefined {
   const method = context.state.methods.get(assetId);
   if (!method?.iban) return context.reject(method === undefined ? "NoFundingMethod" : "OtherFundingMethod");
-  return isBookable(day, context.now) ? checkMigrated(context) : context.reject("BadBookingDay");
+  if (!isBookable(day, context.now)) return context.reject("BadBookingDay");
+  // @before customers 2
+  if (isMigrating(context)) return context.reject("UploadOvertaken");
+  return undefined;
 }
 
-const checkMigrated = ({ state, version, reject }: Reading): Refusal | undefined =>
-  version >= BANK_JOURNAL && state.entries.size > 0 ? reject("UploadOvertaken") : undefined;
+const isMigrating = ({ state, version }: Reading): boolean =>
+  version >= BANK_JOURNAL && state.entries.size > 0;
 
 function bookSingle(entry: SingleEntry, context: Writing): Booked | Refusal {
   const { assetId, day, amount, contentId, bankId, accountId = 0, withdrawalId = 0 } = entry;

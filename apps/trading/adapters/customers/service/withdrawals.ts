@@ -7,6 +7,7 @@
  */
 import type { ChangedWithdrawal } from "@lockstep/domain/accounts/accounts-hooks";
 import { group, id, optional, utf8 } from "@lockstep/host/index";
+import { legacy } from "./added-legacy.ts";
 import { book } from "./books.ts";
 import { keptSince } from "./days.ts";
 import { recorded, storedAddress } from "./destinations.ts";
@@ -25,7 +26,6 @@ import {
   withdrawalFields,
   withdrawalId,
 } from "./model.ts";
-import { forgetEndedBatch } from "./legacy/open-files.ts";
 import { payoutReference } from "./references.ts";
 import { notify } from "./notices.ts";
 import { findDestination, objectionTo, obstacleTo, stopUnpaid } from "./payout-check.ts";
@@ -222,7 +222,7 @@ export function afterWithdrawal(changed: ChangedWithdrawal, context: Changing): 
     Object.assign(row, { status, note, changedAtUs: now });
     if (status === Completed || status === Failed || status === Cancelled) endFee(context, withdrawalId, row);
     if (status === Failed || status === Cancelled || status === Returned) settle(context, accountId);
-    if (context.version < FIXED_FILES) forgetEndedBatch(context, row);
+    if (context.version < FIXED_FILES) legacy.forgetEndedBatch(context, row);
   }
   if (changed.isNew) notify(context, accountId, "requested", changed);
   if (status === Failed || status === Cancelled) notify(context, accountId, "stopped", changed);

@@ -67,6 +67,7 @@ describe("an entry", () => {
     expect([await balances(), await listed()]).toEqual([[1_000, 0], []]);
   });
 
+  // @before customers 2
   test.each(BANK_FORMATS)(
     "that version 1 has booked from a %s file is known in every format",
     async (format) => {
@@ -237,6 +238,7 @@ describe("an entry", () => {
 
   test.each([
     ["gets nothing from its duplicate", undefined, 0],
+    // @before customers 4
     ["gets the reference of its duplicate up to version 3", 3, 500],
   ])("%s", async (_, version, balance) => {
     const { venue, bank, ann, from, upload, balances, waiting } = await open({}, version);

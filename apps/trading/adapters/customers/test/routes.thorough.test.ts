@@ -244,7 +244,7 @@ test("a payee is checked by SEPA's rules, saved or not, and its file never chang
   expect(await save(CUSTOMER_IBAN, "Иван")).toMatchObject({ holder: "Ivan" });
   await move("Ring 1");
   const { withdrawalId } = await withdraw(swiss);
-  // As a gateway of release 5 did, without the check.
+  // Sends it without the check of a gateway.
   const unchecked = { ...wallet, address: turkish, amount: 100 };
   await node.gateway.app.cluster.send(
     { principalId: 1, roles: Role.Operator | Role.Gateway },

@@ -455,15 +455,16 @@ test(
   }),
 );
 
-test.each([VENUE_FEE_ACCOUNTS - 1, VENUE_FEE_ACCOUNTS])(
-  "a customer's account gets the withdrawal fees only before version 5: %i",
-  async (version) => {
-    const { staff: office, payers } = await BankedExchange.open(version, ["Ann"]);
-    const method = { assetId: EUR, feeAmount: 10, feeAccountId: Number(payers[0]!.id) };
-    const outcome = await office.command("customers.set-funding-method", method).then(
-      () => "accepted",
-      ({ code }: { readonly code: string }) => code,
-    );
-    expect(outcome).toBe(version < VENUE_FEE_ACCOUNTS ? "accepted" : "NO_FEE_ACCOUNT");
-  },
-);
+test.each([
+  // @before customers 5
+  VENUE_FEE_ACCOUNTS - 1,
+  VENUE_FEE_ACCOUNTS,
+])("a customer's account cannot get the withdrawal fees since version 5 (case %#)", async (version) => {
+  const { staff: office, payers } = await BankedExchange.open(version, ["Ann"]);
+  const method = { assetId: EUR, feeAmount: 10, feeAccountId: Number(payers[0]!.id) };
+  const outcome = await office.command("customers.set-funding-method", method).then(
+    () => "accepted",
+    ({ code }: { readonly code: string }) => code,
+  );
+  expect(outcome).toBe(version < VENUE_FEE_ACCOUNTS ? "accepted" : "NO_FEE_ACCOUNT");
+});

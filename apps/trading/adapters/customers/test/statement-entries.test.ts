@@ -9,6 +9,7 @@ const account = { assetId: 1, code: "EUR", decimals: 2, iban: VENUE_IBAN };
 const read = (text: string, more: Partial<StatementUpload> = {}): UploadedStatement =>
   readEntries({
     account,
+    // @before customers 2
     hasJournal: true,
     nowUs: Date.UTC(2027, 5) * 1_000,
     upload: { assetId: 1, file: Buffer.from(text).toString("base64"), ...more },

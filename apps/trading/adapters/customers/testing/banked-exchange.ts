@@ -37,6 +37,7 @@ export class BankedExchange implements Venue {
 
   private constructor(
     readonly run: JsonRun,
+    // @before customers 2
     private hasJournal: boolean,
   ) {
     this.staff = relayedRequests(run.ask);
@@ -45,6 +46,7 @@ export class BankedExchange implements Venue {
   static async open(version?: number, names: readonly string[] = PAYER_NAMES): Promise<BankedExchange> {
     const venue = new BankedExchange(
       start(version === undefined ? {} : { customers: version }),
+      // @before customers 2
       version !== 1,
     );
     const { command } = venue.staff;
@@ -65,6 +67,7 @@ export class BankedExchange implements Venue {
     return venue;
   }
 
+  // @before customers 2
   activateJournal(): void {
     this.run.play({ kind: "activate", version: 2, service: "customers" });
     this.hasJournal = true;
@@ -73,7 +76,13 @@ export class BankedExchange implements Venue {
   async upload(text: string, ask: Ask = this.run.ask): Promise<UploadedStatement> {
     const upload = { assetId, file: Buffer.from(text).toString("base64") };
     const statement = await uploadStatement(
-      { upload, account: EURO, nowUs: this.run.nowUs, hasJournal: this.hasJournal },
+      {
+        upload,
+        account: EURO,
+        nowUs: this.run.nowUs,
+        // @before customers 2
+        hasJournal: this.hasJournal,
+      },
       ask,
     );
     assert.equal(statement.problem, undefined);

@@ -7,7 +7,7 @@
 import { hash } from "node:crypto";
 import { TRAITS_BYTES_MAX } from "@lockstep/domain/bank/journal-fields";
 import type { StatementFormat } from "../bank-entry.ts";
-import { asFingerprinted } from "../legacy/fingerprinted-text.ts";
+import { asFingerprinted } from "../fingerprints/fingerprinted-text.ts";
 import type { Row, RowList } from "./rows.ts";
 
 export const Detail = {

@@ -8,7 +8,7 @@
  * - A balance is recorded as the bank states it.
  */
 import { sumOf } from "@lockstep/domain/bank/journal-state";
-import { asFingerprinted } from "../legacy/fingerprinted-text.ts";
+import { asFingerprinted } from "../fingerprints/fingerprinted-text.ts";
 import type { Coverage } from "./candidates.ts";
 import { byDay, type Described, Draft, type DraftEntry, including, isCounted, NO_ID } from "./draft.ts";
 import type { KnownEntries, RecordedBalance } from "./journal-port.ts";

@@ -10,7 +10,7 @@ type Payment = Pick<Row<"deposits">, "accountId" | "assetId" | "amount" | "refer
 const { AwaitingApproval, Paying } = PayoutStatus;
 
 /** A debt is the part of a reversal that the bank has booked and the ledger has not. */
-export function debtsOf({ state }: Tables, accountId: number): Debt[] {
+export function ownDebtsOf({ state }: Tables, accountId: number): Debt[] {
   return state.differences.find("byAccount", { accountId, cause: Cause.Debt }).map(([differenceId, row]) => ({
     differenceId,
     assetId: row.assetId,
@@ -19,20 +19,22 @@ export function debtsOf({ state }: Tables, accountId: number): Debt[] {
   }));
 }
 
-export const isBlocked = (tables: Tables, accountId: number): boolean =>
-  tables.state.customers.get(accountId)!.isSuspended || debtsOf(tables, accountId).length > 0;
+export const hasOwnBlock = (tables: Tables, accountId: number): boolean =>
+  tables.state.customers.get(accountId)!.isSuspended || ownDebtsOf(tables, accountId).length > 0;
 
 /** Pays debts from free money, and then suspends or frees the account. Call it after each change of a customer's standing. */
-export function settle(context: Changing, accountId: number): void {
+export function settleOwnDebts(context: Changing, accountId: number): void {
   const { state, ask, commit } = context;
-  for (const { differenceId, assetId, amount: owed, reference } of debtsOf(context, accountId)) {
+  for (const { differenceId, assetId, amount: owed, reference } of ownDebtsOf(context, accountId)) {
     const amount = Math.min(owed, ask("accounts.balance", { accountId, assetId }).free);
     if (amount === 0) continue;
     book(context, differenceId, { assetId, cause: Cause.Debt, ledgerAmount: -amount });
     commit("accounts.reverse-deposit", { accountId, assetId, amount, reference });
   }
   const customer = state.customers.get(accountId)!;
-  if (isBlocked(context, accountId) || !levelOf(context, accountId).mayTrade) return lock(context, accountId);
+  if (hasOwnBlock(context, accountId) || !levelOf(context, accountId).mayTrade) {
+    return lock(context, accountId);
+  }
   if (!customer.isLocked) return;
   customer.isLocked = false;
   commit("accounts.suspend-account", { accountId, suspended: false });
@@ -44,13 +46,13 @@ function lock({ state, ask, commit }: Changing, accountId: number): void {
   commit("exchange.halt-account", { accountId });
 }
 
-export function charge(context: Changing, differenceId: string, payment: Payment, day: string): void {
+export function chargeOwnDebt(context: Changing, differenceId: string, payment: Payment, day: string): void {
   const { accountId, assetId, amount, reference: text } = payment;
   const isCovered = (): boolean => context.ask("accounts.balance", { accountId, assetId }).free >= amount;
   book(context, differenceId, { assetId, day, cause: Cause.Debt, bankAmount: -amount, accountId, text });
   if (!isCovered()) lock(context, accountId);
   if (!isCovered()) stopUnpaid(context, accountId, assetId);
-  settle(context, accountId);
+  settleOwnDebts(context, accountId);
 }
 
 /** Ends the withdrawals that certainly have not reached the bank or provider. */

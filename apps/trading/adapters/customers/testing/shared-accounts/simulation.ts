@@ -39,7 +39,7 @@ interface Person extends Customer {
   readonly recallable: number[];
 }
 
-/** Plays one seed, a third of them from the versions of release 5. It is repeated with restarts from snapshots. */
+/** Plays one seed, and repeats it with restarts from snapshots. A third of the seeds begin in version 5 of the ledger. */
 export function simulateSharedAccounts(random: Random, judge: Judge): void {
   const isUpgraded = random.chance(1 / 3);
   scenario(

@@ -9,7 +9,7 @@ const SEPARATORS: Readonly<Record<string, RegExp>> = {
 };
 
 /**
- * Reads an entry's texts as mt940js did up to version 5: cut to the standard's lengths, and with any word between slashes
+ * Reads the texts of an entry's fingerprints, as mt940js does: cut to the standard's lengths, and with any word between slashes
  * taken for a subfield.
  *
  * @param references field 61 after the transaction type

@@ -1,13 +1,13 @@
-// Up to version 5, both products stored fingerprints of what the readers gave them. Those entries stay known only while the
-// readers can still tell what they gave.
+// Both products store fingerprints of a line's values. An entry stays known only while its line gives the same fingerprints, so
+// they are made of the released reading, which never changes, however much the readers improve.
 import { isIncoming, type StatementLine } from "../bank-entry.ts";
 import { withOccurrences } from "../transfer-identity.ts";
 
-/** Gives a line as it was read up to version 5. */
+/** Gives a line in the released reading. */
 export const asReleased = (line: StatementLine): StatementLine =>
   line.released === undefined ? line : { ...line, ...line.released };
 
-/** Notes the former values that differ from the line's. */
+/** Notes the released values that differ from the line's. */
 export function withReleased(line: StatementLine, former: Partial<StatementLine>): StatementLine {
   let released: Record<string, unknown> | undefined;
   for (const name of Object.keys(former) as (keyof StatementLine)[]) {
@@ -27,7 +27,7 @@ export function inReleasedOrder(lines: readonly StatementLine[]): StatementLine[
   ];
 }
 
-/** A batch with a rest was one line. The rest now stands for that line, and the details for lines that were never booked. */
+/** In the released reading, a batch with a rest is one line. The rest stands for it, and the details for lines that are not booked. */
 export function withReleasedWhole(
   details: readonly StatementLine[],
   rest: StatementLine,

@@ -1,6 +1,6 @@
-// The journal stores hashes of names and purposes, and a hash of a CSV file's header. Up to version 8 they were made of a text
-// that was read by the fixed rule below, however garbled. They still are: otherwise a known statement would look new, and so
-// would a transfer in two files whose encodings are guessed differently.
+// The journal stores hashes of names and purposes, and a hash of a CSV file's header. They are made of a text that is read by
+// the fixed rule below, however garbled. With a guessed encoding, a known statement could look new, and so could a transfer in
+// two files whose encodings are guessed differently.
 import { isUtf8 } from "node:buffer";
 import type { Rows, StatementLine } from "../bank-entry.ts";
 
