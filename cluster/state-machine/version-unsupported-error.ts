@@ -51,6 +51,6 @@ export class VersionRetiredError extends VersionUnsupportedError {
       `version ${version} of ${service} is active at position ${position}, and this build has retired it ` +
       `(oldestVersion: ${oldestVersion}). Replay that part of the log with a build that still has version ${version}: ` +
       "the one from before its retirement or, if npm run keep has removed the version, a fork made with --with-past. " +
-      `If a node stops with this, first run lockstep upgrade retire ${service} ${oldestVersion - 1} while all nodes have that build`;
+      `If a node stops with this after a retirement, first run lockstep upgrade retire ${service} ${oldestVersion - 1} while all nodes have that build`;
   }
 }

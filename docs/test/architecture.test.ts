@@ -122,15 +122,16 @@ describe("layers", () => {
     expect(listed.length).toBeLessThanOrEqual(26);
   });
 
-  test("one file adds legacy/ to a product's service, and its rules import none of it", () => {
+  test("one file adds legacy/ to each service, and no rule loads any", () => {
     const services = Object.values(products).flatMap((product) => product.services);
-    const strays = services.flatMap(({ folder, legacyUser }) =>
-      dependencies.filter(
-        ({ from, to }) =>
-          isInside(to, `${folder}/legacy`) && !isInside(from, `${folder}/legacy`) && from !== legacyUser,
-      ),
-    );
-    expect(strays).toEqual([]);
+    const folders = ["domain/bank", ...services.map(({ versions }) => dirname(versions))];
+    const isRule = (path: string): boolean =>
+      folders.some((folder) => isInside(path, folder)) &&
+      !/\/(legacy|test)\//.test(path) &&
+      !services.some(({ legacyUser }) => legacyUser === path);
+    expect(
+      dependencies.filter(({ from, to, isLoaded }) => isLoaded && to.includes("/legacy/") && isRule(from)),
+    ).toEqual([]);
   });
 
   test("no files import each other in a cycle, other than for types", () => {

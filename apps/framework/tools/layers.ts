@@ -229,17 +229,37 @@ export interface VersionedService {
   readonly versions: string;
   /** File that states its `version`. */
   readonly contract: string;
-  /** The only file outside of `legacy` that may import that folder. */
+  /** The only file of its rules that may load a `legacy` folder. */
   readonly legacyUser: string;
+  /** Other folders whose comments mean this service when they name a version. */
+  readonly described?: readonly string[];
+  /** Its numbers file, if it is a declared service. */
+  readonly numbers?: string;
 }
 
-const versioned = (name: string, legacyUser: string): VersionedService => ({
+const versioned = (name: string, legacyUser: string, ...described: string[]): VersionedService => ({
   name,
+  described,
   folder: `domain/${name}`,
   versions: `domain/${name}/${name}-versions.ts`,
   contract: `domain/${name}/${name}-contract.ts`,
   legacyUser: `domain/${name}/${legacyUser}`,
 });
+
+const SHARED_SERVICES = [
+  versioned("accounts", "accounts-service.ts", "domain/bank"),
+  versioned("access", "access-service.ts"),
+  versioned("partitions", "partitions.ts"),
+];
+const CUSTOMERS = "apps/trading/adapters/customers";
+const CUSTOMERS_SERVICE: VersionedService = {
+  name: "customers",
+  folder: CUSTOMERS,
+  versions: `${CUSTOMERS}/service/versions.ts`,
+  contract: `${CUSTOMERS}/service/extension.ts`,
+  legacyUser: `${CUSTOMERS}/service/extension.ts`,
+  numbers: `${CUSTOMERS}/service/customers.numbers.json`,
+};
 
 /** A part of Lockstep to which a fork can be reduced. */
 export interface Product {
@@ -251,6 +271,7 @@ export interface Product {
   readonly readme: string;
   /** What `npm run test:product` runs, in under a minute: files of any tier, and folders for their fast tier. */
   readonly tests: readonly string[];
+  /** Its own service is the first. */
   readonly services: readonly VersionedService[];
 }
 
@@ -259,7 +280,11 @@ export const products: Readonly<Record<string, Product>> = {
     application: "apps/trading",
     description: "An exchange on a replicated, durable log.",
     readme: "apps/trading/README.md",
-    services: [versioned("exchange", "trading/trading.ts")],
+    services: [
+      versioned("exchange", "trading/trading.ts", "apps/trading"),
+      CUSTOMERS_SERVICE,
+      ...SHARED_SERVICES,
+    ],
     tests: [
       "domain/exchange",
       ...within(
@@ -274,7 +299,7 @@ export const products: Readonly<Record<string, Product>> = {
     application: "apps/theatre",
     description: "A ticket office on a replicated, durable log.",
     readme: "apps/theatre/README.md",
-    services: [versioned("ticketing", "office/office.ts")],
+    services: [versioned("ticketing", "office/office.ts", "apps/theatre"), ...SHARED_SERVICES],
     tests: [
       "domain/ticketing",
       "domain/ticketing/test/ticketing-oracle.thorough.test.ts",

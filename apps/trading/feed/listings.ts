@@ -57,7 +57,7 @@ export class Listings {
     return cluster.logsOf(cluster.catalog.channel("exchange.book")!, String(marketId))[0].hub;
   }
 
-  /** True once `checkFixedUnits` has found that no market can change its ticks and lots, as it could before version 4. */
+  /** True once `checkFixedUnits` has found that no market can change its ticks and lots; it could before version 4. */
   get hasFixedUnits(): boolean {
     return this.#hasFixedUnits;
   }

@@ -59,6 +59,7 @@ export function ordersChannel(listings: Listings): FeedChannel {
     async open({ key, from, principal }) {
       await listings.checkFixedUnits();
       // An account's earlier events would get wrong decimals.
+      // @before exchange 4
       if (!listings.hasFixedUnits) {
         throw new Problem(
           "UNKNOWN_CHANNEL",

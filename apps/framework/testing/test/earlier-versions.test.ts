@@ -7,6 +7,7 @@ import { expect, test } from "vitest";
 import { newMachine } from "./recorded/replay-tests.ts";
 import { applicationOf } from "./recorded/scenario-logs.ts";
 
+// @before access 5
 test("commands may name their predecessor only from version 5 of access on, also if the log has yet to reach it", () => {
   const [machine, maker] = [newMachine(applicationOf(accounts, access)), new BatchMaker()];
   const { schemaId } = accessContract;

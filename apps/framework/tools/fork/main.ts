@@ -62,13 +62,13 @@ function run(name: string, choices: Choices): void {
   const folders = deleted.filter((path) => extname(path) === "");
   const files = deleted.length - folders.length;
   const offered = optionsOf(name).filter((option) => !without.includes(option));
+  const versions = Object.entries(oldestVersions ?? {}).map((entry) => entry.join(" "));
   const paragraphs = [
     `Kept ${name}${without.length > 0 ? `, without ${without.join(", ")}` : ""}. ` +
       `Deleted: ${[...folders, ...(files > 0 ? [`single files: ${files}`] : [])].join(", ") || "nothing"}`,
-    ...Object.entries(oldestVersions ?? {}).map(
-      ([service, version]) =>
-        `This fork begins with version ${version} of ${service}, and opens no data of an earlier one.`,
-    ),
+    ...(versions.length > 0
+      ? [`This fork begins with these versions, and opens no data of earlier ones: ${versions.join(", ")}.`]
+      : []),
     ...added.flatMap((option) => options[option].warning ?? []),
     ...(offered.length > 0
       ? [`To delete more, run it again with --without and any of these:\n${tableOf(offered)}`]

@@ -5,6 +5,7 @@ import { isInside, type Product } from "../layers.ts";
 import { manifestOf, workspacesOf } from "../parts.ts";
 import type { EarlierChoices, OldestVersions } from "./earlier-choices.ts";
 import { fold, type Folded, versionsIn } from "./fold/fold.ts";
+import { withoutOldDescription } from "./fold/remarks.ts";
 import { withoutMentions } from "./mentions.ts";
 import { repositoryFiles } from "./repository-files.ts";
 
@@ -49,9 +50,8 @@ export function foldedPast(
   others: readonly string[],
 ): Folded {
   const files = repositoryFiles(root).filter((path) => !others.some((folder) => isInside(path, folder)));
-  const texts = files
-    .filter((path) => /\.tsx?$/.test(path))
-    .map((path) => [path, readFileSync(join(root, path), "utf8")] as const);
+  const read = (path: string): string => readFileSync(join(root, path), "utf8");
+  const texts = files.filter((path) => /\.tsx?$/.test(path)).map((path) => [path, read(path)] as const);
   const workspaces = workspacesOf(root).map(
     (folder) => [manifestOf(folder).name, relative(root, folder)] as const,
   );
@@ -59,12 +59,40 @@ export function foldedPast(
     service.name in oldest ? { ...service, oldest: oldest[service.name] } : [],
   );
   const { sources, deleted } = fold(new Map(texts), new Map(workspaces), folded);
+  const renumbered = folded.flatMap(({ numbers, contract }) =>
+    numbers === undefined
+      ? []
+      : [[numbers, withoutLostMigrations(read(numbers), sources.get(contract)!)] as const],
+  );
+  const schemas = folded.flatMap((service) =>
+    files
+      .filter((path) => isInside(path, service.folder) && path.endsWith(".sbe.xml"))
+      .map((path) => [path, withoutOldDescriptions(read(path), service.oldest)] as const),
+  );
   const first = Math.max(...Object.values(oldest));
-  // The API reports list members that are gone.
+  // The API reports list members that are gone, and whole contracts.
   const isOutdated = (path: string): boolean =>
-    path.endsWith(".api.txt") || Number(RECORDED_LOG.exec(path)?.[1]) < first;
-  const outdated = files.filter((path) => isInside(path, application) && isOutdated(path));
-  return { sources, deleted: [...deleted, ...outdated] };
+    path.endsWith(".api.txt")
+      ? isInside(path, application) || folded.some(({ name }) => read(path).includes(`name: "${name}";`))
+      : Number(RECORDED_LOG.exec(path)?.[1]) < first;
+  return {
+    sources: new Map([...sources, ...renumbered, ...schemas]),
+    deleted: [...deleted, ...files.filter(isOutdated)],
+  };
+}
+
+/** Gives an SBE schema the descriptions that its folded contract generates. A unit follows them in brackets. */
+function withoutOldDescriptions(schema: string, oldest: number): string {
+  return schema.replaceAll(/(?<= description=")[^"]*?\bversion \d[^"]*?(?=( \([^"()]*\))?")/g, (text) =>
+    withoutOldDescription(text, oldest),
+  );
+}
+
+/** A declaration that lacks a part of its released outline would count as the draft of another version. */
+function withoutLostMigrations(numbers: string, declaration: string): string {
+  return numbers.replaceAll(/^ *"migration (\w+)": .*\n/gm, (line, name: string) =>
+    declaration.includes(`${name}: {`) ? line : "",
+  );
 }
 
 /** Removes what a page says about the versions that are gone, and about a service's files that have gone with them. */

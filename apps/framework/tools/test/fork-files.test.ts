@@ -137,10 +137,12 @@ test("only a new fork without data begins with today's version, and every fork s
     });
     configure({ application: "exchange" });
   };
-  write(trading.services[0].versions);
-  writeFileSync(join(root, trading.services[0].versions), "export const FEES = 12;\n");
+  for (const { versions } of trading.services) {
+    write(versions);
+    writeFileSync(join(root, versions), "export const FEES = 12;\n");
+  }
   configure({ application: "exchange" });
-  expect([chosen(), chosen(true)]).toEqual([{ exchange: 12 }, undefined]);
+  expect([chosen(), chosen(true)]).toMatchObject([{ exchange: 12, accounts: 12 }, undefined]);
 
   write("data/trading/node-1/log");
   expect(chosen()).toBeUndefined();

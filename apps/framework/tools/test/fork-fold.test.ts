@@ -49,6 +49,10 @@ test.each([
   ["if (version === FEES) activate();", "if (version === 2) activate();"],
   ["// @before shop 2\nold();\n// @before shop 3\nlater();", "// @before shop 3 later();"],
   ["// The fee; 0 before version 2. Since version 2, it is kept.\nnow();", "// The fee. It is kept. now();"],
+  ["while (version < FEES && a) old();\nnow();", "now();"],
+  ["try {\nnow();\n} catch (error) {\nif (version < FEES) return;\nthrow error;\n}", "now();"],
+  ['field("price; absent before version 2");', 'field("price");'],
+  ['field("price; absent before version 3");', 'field("price; absent before version 3");'],
   ["// It is 0 before version 3.\nnow();", "// It is 0 before version 3. now();"],
 ])("%j becomes %j", (body, expected) => {
   expect(foldedBody(body)).toBe(expected);
@@ -75,6 +79,29 @@ export class VersionedTill extends Till {
   });
   expect(files["office.ts"]).toContain(made);
   expect(["legacy/till.ts" in files, "legacy/free.ts" in files]).toEqual([isKept, isKept]);
+});
+
+test.each([
+  ["FEES", false],
+  ["LATER", true],
+])("the rules that a declaration adds for the versions before %s stay: %s", (constant, isKept) => {
+  const files = folded({
+    "added.ts": `import type * as all from "./legacy/legacy.ts";
+export let legacy: typeof all;
+export function addLegacy(rules: typeof all): void { legacy = rules; }`,
+    "office.ts": `import { addLegacy } from "./added.ts";
+import * as legacy from "./legacy/legacy.ts";
+addLegacy(legacy);
+export const office = {};`,
+    "sale.ts": `${IMPORT}import { legacy } from "./added.ts";
+export const sell = () => (version < ${constant} ? legacy.sellFree() : charge());`,
+    "legacy/legacy.ts": "export function sellFree(): void {}",
+  });
+  expect([
+    "added.ts" in files,
+    "legacy/legacy.ts" in files,
+    files["office.ts"].includes("addLegacy"),
+  ]).toEqual([isKept, isKept, isKept]);
 });
 
 test("a parameter that only gave the version goes with its arguments", () => {

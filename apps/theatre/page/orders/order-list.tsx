@@ -109,8 +109,11 @@ async function search(cursor?: string): Promise<void> {
     );
     if (nth === lastSearch) found.value = { orders: [...earlier, ...page.orders], cursor: page.cursor };
   } catch (error) {
-    const isInactive = (error as LockstepError).code === "UNSUPPORTED";
-    const complaint = isInactive ? INACTIVE : (error as Error).message;
-    if (nth === lastSearch) found.value = { orders: earlier, complaint };
+    if (nth !== lastSearch) return;
+    found.value = { orders: earlier, complaint: (error as Error).message };
+    // @before ticketing 4
+    if ((error as LockstepError).code === "UNSUPPORTED") {
+      found.value = { orders: earlier, complaint: INACTIVE };
+    }
   }
 }

@@ -34,7 +34,7 @@ export function Takings({ feed }: { readonly feed: ShowFeed }): JSX.Element | nu
       ?.query("ticketing.price-bands", { showId })
       .then(
         (reply) => (bands.value = reply.bands),
-        () => (bands.value = []), // Bands then go by their numbers, as they do before version 5.
+        () => (bands.value = []), // Bands then go by their numbers; they always do before version 5.
       );
   }, [showId]);
   const now = report.value;

@@ -34,7 +34,9 @@ export async function recordReversal(
       `the guest's bank asks about payment ${paymentId}: answer inquiry ${id} in Stripe's dashboard`,
     );
   }
+  // @before ticketing 4
   const { usesEffects } = await office.query("ticketing.due-payments", {});
+  // @before ticketing 4
   if (!usesEffects) return warn("version 4 of ticketing is not active");
   if (doubt !== undefined) {
     log.warn(

@@ -6,9 +6,10 @@ import { type Actor, defineActor } from "../actor.ts";
 import { isReady } from "../system-cluster.ts";
 import { insist, lockstep } from "../tools.ts";
 import type { World } from "../world.ts";
+import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
 
-/** Format version of the last release. */
-const RELEASED_VERSION = 8;
+/** Format version of the last release, or the one with which a later fork begins. */
+const RELEASED_VERSION = Math.max(8, accountsContract.oldestVersion ?? 0);
 
 /** Begins the log at the last release's versions. While users work, it installs a new build node by node, and activates it. */
 export const activate: Actor = defineActor({

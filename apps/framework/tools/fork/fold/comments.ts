@@ -1,35 +1,31 @@
-import { type Edit, edited, type Module } from "./module.ts";
-
-const SENTENCE_END = /(?<=[.?]\)?)(?=\s+[\p{Lu}`(@])|(?=\s+@)/u;
-/** "Since version 4, …" and "… from version 9 on" introduce what holds today. */
-const SINCE =
-  /^(\s*)(?:Since|From)\s+version\s+(\d+)(?:\s+on)?,\s+(\S)|,?\s+(?:since|from)\s+version\s+(\d+)(?:\s+on)?(?=[.;:,])/;
+import { type Edit, edited, type Module, replacing } from "./module.ts";
+import { withoutOldDescription, withoutOldRemarks, withoutSince } from "./remarks.ts";
 
 /**
- * Removes what the comments of a file say about versions that are gone: a clause after a semicolon, or else the sentence.
+ * Removes what the comments of a file say about versions that are gone.
  *
  * @param goneNames constants and other names that no longer exist
  */
 export function withoutOldComments(module: Module, oldest: number, goneNames: ReadonlySet<string>): string {
-  const isOld = (text: string): boolean =>
-    /\b(earlier|older)\s+versions?\b|\blegacy\//i.test(text) ||
-    text.matchAll(/\bversions?\s+(\d+)/gi).some(([, version]) => +version > 0 && +version <= oldest) ||
-    text.matchAll(/`(\w+)`/g).some(([, name]) => goneNames.has(name));
   const edits = blocksOf(module).flatMap((block): Edit[] => {
     const lines = block.text.replace(/^\/\*+ ?|\s*\*\/$/g, "").replaceAll(/^ *(\*|\/\/) ?/gm, "");
-    if (!isOld(lines)) return [];
-    const left = lines
-      .split(SENTENCE_END)
-      .map((sentence) => withoutSince(sentence, oldest))
-      .map((sentence) => (isOld(sentence) ? firstClauses(sentence, isOld) : sentence))
-      .join("")
-      .trim();
+    const left = withoutOldRemarks(lines, oldest, goneNames);
+    if (left === lines) return [];
     if (left !== "") {
       return [{ ...block, text: commentOf(wrapped(left), block.text, indentAt(module.text, block.start)) }];
     }
     const [space] = /\n? *$/.exec(module.text.slice(Math.max(0, block.start - 80), block.start))!;
     return [{ start: block.start - space.length, end: block.end, text: "" }];
   });
+  return edited(module.text, edits);
+}
+
+/** Does the same for the names of tests, and for the descriptions in a contract. */
+export function withoutOldStrings(module: Module, oldest: number): string {
+  const reworded = module.path.includes("/test/") ? withoutSince : withoutOldDescription;
+  const edits = module.nodes
+    .filter((node) => node.type === "Literal" && /^".*\bversion \d/.test(module.textOf(node)))
+    .map((node) => replacing(node, `"${reworded(module.textOf(node).slice(1, -1), oldest)}"`));
   return edited(module.text, edits);
 }
 
@@ -42,18 +38,6 @@ function blocksOf(module: Module): Edit[] {
     blocks.push({ start, end: comment.end, text: module.text.slice(start, comment.end) });
   }
   return blocks;
-}
-
-function withoutSince(sentence: string, oldest: number): string {
-  return sentence.replace(SINCE, (phrase, space = "", first?: string, letter = "", later?: string) =>
-    Number(first ?? later) > oldest ? phrase : `${space}${(letter as string).toUpperCase()}`,
-  );
-}
-
-function firstClauses(sentence: string, isOld: (text: string) => boolean): string {
-  const clauses = sentence.split(/;(?=\s)/);
-  const kept = clauses.slice(0, clauses.findIndex(isOld));
-  return kept.length === 0 ? "" : `${kept.join(";")}.`;
 }
 
 /** Breaks a line that has grown because a line break went with a sentence. */

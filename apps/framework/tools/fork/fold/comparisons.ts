@@ -40,12 +40,16 @@ export function comparisons(past: Past): Rule {
   };
 }
 
-/** Replaces the constants that are left by their numbers. They are in contracts, where a field's version fixes its place in messages. */
+/**
+ * Replaces the constants that are left by numbers. In a contract, a field's version fixes its place in messages. A test asks for a
+ * version that has the feature, and the oldest one does.
+ */
 export function numbers({ constants }: Past): Rule {
   return (node, module) => {
     const constant = constants.get(nameOf(node) ?? "");
     const { type } = module.parentOf(node);
-    return constant && type !== "ImportSpecifier" ? replacing(node, `${constant.version}`) : undefined;
+    if (constant === undefined || type === "ImportSpecifier") return undefined;
+    return replacing(node, `${module.path.includes("/test/") ? constant.oldest : constant.version}`);
   };
 }
 

@@ -1,4 +1,4 @@
-import type { IfStatement, MethodDefinition, Node } from "oxc-parser";
+import type { IfStatement, MethodDefinition, Node, TryStatement } from "oxc-parser";
 import { type Edit, isPure, type Module, nameOf, replacing, type Rule } from "./module.ts";
 import { referencesTo } from "./unused-names.ts";
 
@@ -31,18 +31,26 @@ export const deadBranches: Rule = (node, module) => {
     }
     case "SpreadElement":
       return spread(node, node.argument, module);
+    case "Property":
+      return /^migrations: \{\s*\}$/.test(module.textOf(node)) ? module.removing(node) : undefined;
+    case "TryStatement":
+      return onlyRethrows(node, module)
+        ? replacing(node, module.textOf(node.block).slice(1, -1).trim())
+        : undefined;
     case "VariableDeclaration":
       return inlined(node, module);
     case "ExpressionStatement":
       return isEmptySuite(node.expression, module) ? module.removing(node) : undefined;
     case "IfStatement":
       return decided(node, module);
+    case "WhileStatement":
+      return valueOf(node.test) === false ? module.removing(node) : undefined;
     case "ForOfStatement":
       return module.textOf(node.body) === "{}" && isPure(node.right) ? module.removing(node) : undefined;
     case "BlockStatement":
       return unreachable(node, node.body, module);
     case "MethodDefinition":
-      return onlyCallsSuper(node, module) ? module.removing(node) : undefined;
+      return onlyCallsSuper(node, module) || isIdleHook(node) ? module.removing(node) : undefined;
     default:
       return undefined;
   }
@@ -108,6 +116,12 @@ function onlyCallsSuper({ override, key, value }: MethodDefinition, module: Modu
   const body = value.body.body.map((each) => module.textOf(each).replaceAll(/\s|,(?=\s*\))/g, "")).join("");
   return body === call || body === `return${call}` || /^const(\w+)=(.*)return\1;$/.exec(body)?.[2] === call;
 }
+
+const isIdleHook = ({ key, value }: MethodDefinition): boolean =>
+  nameOf(key) === "onVersionActivated" && value.body?.body.length === 0;
+
+const onlyRethrows = ({ handler, finalizer }: TryStatement, module: Module): boolean =>
+  finalizer === null && /^catch \((\w+)\) \{\s*throw \1;\s*\}$/.test(module.textOf(handler!));
 
 /** True for a `describe` that has only declarations and hooks. */
 function isEmptySuite(call: Node, module: Module): boolean {

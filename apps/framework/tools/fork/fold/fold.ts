@@ -1,5 +1,5 @@
 import { isInside, type VersionedService } from "../../layers.ts";
-import { withoutOldComments } from "./comments.ts";
+import { withoutOldComments, withoutOldStrings } from "./comments.ts";
 import { comparisons, MARK, numbers, type Past } from "./comparisons.ts";
 import { withLiterals } from "./dead-branches.ts";
 import { bypassEmptySubclasses } from "./empty-subclasses.ts";
@@ -22,6 +22,9 @@ export interface Folded {
   readonly sources: ReadonlyMap<string, string>;
   readonly deleted: readonly string[];
 }
+
+/** A file that declares another service means that service's versions. */
+const DECLARATION = /\bdefine(Extension|Service)\(/;
 
 /** Reads the constants of a service's file of versions. */
 export function versionsIn(text: string): Map<string, number> {
@@ -102,6 +105,9 @@ function pastOf(path: string, tree: SourceTree, services: readonly FoldedService
 const isOwn = (path: string, { folder }: FoldedService): boolean =>
   isInside(path, folder) && !isInside(path, `${folder}/fork`);
 
+const isAround = (path: string, { described = [] }: FoldedService): boolean =>
+  described.some((folder) => isInside(path, folder));
+
 /** Deletes the constants of a service, and declares its oldest version, so that it refuses older data. */
 function retire({ name, versions, contract, oldest }: FoldedService, tree: SourceTree): void {
   const numbered = versionsIn(tree.texts.get(versions)!);
@@ -125,9 +131,12 @@ function deleteOldComments(service: FoldedService, tree: SourceTree, before: Sou
     );
   const gone = declaredIn(before).difference(declaredIn(tree));
   for (const [path, text] of tree.texts) {
-    const mayHave = /version|legacy/i.test(text) || tree.changed.has(path);
-    // Generated files must stay as their generator writes them.
-    if (!mayHave || !isOwn(path, service) || /\/(generated|legacy)\//.test(path)) continue;
+    const mayHave =
+      /versions?[\s*/]+\d|(earlier|older)[\s*/]+version|legacy\//i.test(text) || tree.changed.has(path);
+    if (!mayHave || path.includes("/legacy/")) continue;
+    const isOfService = isOwn(path, service);
+    if (!isOfService && !(isAround(path, service) && !DECLARATION.test(text))) continue;
     tree.set(path, withoutOldComments(tree.parse(path), service.oldest, gone));
+    if (isOfService) tree.set(path, withoutOldStrings(tree.parse(path), service.oldest));
   }
 }

@@ -78,13 +78,13 @@ export class SourceTree {
 
   /** Lists the files that have a name outside of comments and strings. */
   having(name: string): string[] {
-    for (const path of this.unindexed) {
-      for (const word of this.wordsOf(path).keys()) {
-        this.candidates.getOrInsertComputed(word, () => new Set()).add(path);
-      }
-    }
-    this.unindexed.clear();
-    return [...(this.candidates.get(name) ?? [])].filter((path) => this.wordsOf(path).has(name));
+    return this.filesWith(name).toArray();
+  }
+
+  /** True if all files together have a name once outside of comments and strings. */
+  hasOnce(name: string): boolean {
+    const [first, second] = this.filesWith(name);
+    return second === undefined && first !== undefined && this.wordsOf(first).get(name) === 1;
   }
 
   /** Returns the path of an imported file, or the specifier of a library. */
@@ -95,6 +95,16 @@ export class SourceTree {
     if (folder === undefined) return specifier;
     const stem = posix.join(folder, rest.join("/") || "index");
     return this.texts.has(`${stem}.tsx`) ? `${stem}.tsx` : `${stem}.ts`;
+  }
+
+  private filesWith(name: string): IteratorObject<string> {
+    for (const path of this.unindexed) {
+      for (const word of this.wordsOf(path).keys()) {
+        this.candidates.getOrInsertComputed(word, () => new Set()).add(path);
+      }
+    }
+    this.unindexed.clear();
+    return Iterator.from(this.candidates.get(name) ?? []).filter((path) => this.wordsOf(path).has(name));
   }
 
   private put(module: Module): void {

@@ -21,9 +21,7 @@ export function deleteUnusedFiles(tree: SourceTree): void {
       .find(({ from, namespace }) => namespace && isLegacy(from) && !tree.texts.has(from));
     if (lost === undefined) continue;
     tree.rewrite(path, (node, module) =>
-      node.type === "PropertyDefinition" && nameOf(node.value) === lost.namespace
-        ? module.removing(node)
-        : undefined,
+      nameOf(addedBy(node)) === lost.namespace ? module.removing(node) : undefined,
     );
   }
 }
@@ -51,14 +49,12 @@ export function deleteUnusedExports(tree: SourceTree, before: SourceTree): void 
 
 /** Deletes the members of classes that `before` used and `tree` does not. It goes by names, so a namesake keeps a member. */
 export function deleteUnusedMembers(tree: SourceTree, before: SourceTree, folders: readonly string[]): void {
-  const countOf = (name: string): number =>
-    tree.having(name).reduce((sum, path) => sum + tree.wordsOf(path).get(name)!, 0);
   const rarer = new Set([...tree.changed].flatMap((path) => lostWords(path, tree, before)));
   for (const [path, text] of tree.texts) {
     if (!folders.some((folder) => path.startsWith(`${folder}/`))) continue;
     const members = text.match(/(?<=^ {2}(?:(?:protected|readonly|get) )*)\w+(?=[(:])/gm) ?? [];
     // Handlers are called by their names, which no source needs to have.
-    const unused = members.filter((name) => rarer.has(name) && !/^on[A-Z]/.test(name) && countOf(name) === 1);
+    const unused = members.filter((name) => rarer.has(name) && !/^on[A-Z]/.test(name) && tree.hasOnce(name));
     if (unused.length === 0) continue;
     tree.rewrite(path, (node, module) => {
       const isMember = node.type === "MethodDefinition" || node.type === "PropertyDefinition";
@@ -80,6 +76,13 @@ export function unpickLostMembers(tree: SourceTree, before: SourceTree, folder: 
   for (const path of paths) {
     if (lost.some((name) => tree.texts.get(path)!.includes(name))) tree.rewrite(path, unpicking(lost));
   }
+}
+
+/** Returns the module that a member or a call hands to the rules: `legacy = legacy`, or `addLegacy(legacy);`. */
+function addedBy(node: Node): Node | null | undefined {
+  if (node.type === "PropertyDefinition") return node.value;
+  const call = node.type === "ExpressionStatement" ? node.expression : undefined;
+  return call?.type === "CallExpression" ? call.arguments[0] : undefined;
 }
 
 function unpicking(lost: readonly string[]): Rule {

@@ -5,7 +5,7 @@ import { childrenOf, isPure, type Module, nameOf, replacing, type Rule } from ".
 export const unusedNames: Rule = (node, module) => {
   const parent = module.parentOf(node);
   const isUnused = (id: Node | null, scope: Node): boolean =>
-    id?.type === "Identifier" && !id.name.startsWith("_") && referencesTo(id, scope, module).length === 0;
+    id?.type === "Identifier" && !id.name.startsWith("_") && !isUsed(id, scope, module);
   const isInside = ({ start }: Node): boolean => start >= node.start && start < node.end;
   switch (node.type) {
     case "ImportDeclaration": {
@@ -18,7 +18,7 @@ export const unusedNames: Rule = (node, module) => {
     case "TSInterfaceDeclaration":
     case "TSTypeAliasDeclaration":
       return /^(Program|BlockStatement)$/.test(parent.type) &&
-        referencesTo(node.id!, parent, module).every(isInside)
+        usesOf(node.id!, parent, module).every(isInside)
         ? module.removing(node)
         : undefined;
     case "VariableDeclaration": {
@@ -69,23 +69,34 @@ export const targetOf = (node: Node): Node => {
 };
 
 const declarations = new WeakMap<Node, Node[]>();
+const SCOPE = /Function|Statement$/;
 
 /** Lists the uses of a declared name within its scope. */
-export function referencesTo(declared: Node, scope: Node, module: Module): Node[] {
+export const referencesTo = (declared: Node, scope: Node, module: Module): Node[] =>
+  usesOf(declared, scope, module).toArray();
+
+export const isUsed = (declared: Node, scope: Node, module: Module): boolean =>
+  usesOf(declared, scope, module).some(() => true);
+
+function usesOf(declared: Node, scope: Node, module: Module): IteratorObject<Node> {
   const name = nameOf(declared)!;
   const isHiddenIn = (inner: Node): boolean =>
     inner !== scope &&
+    SCOPE.test(inner.type) &&
     declarations
       .getOrInsertComputed(inner, declaredIn)
       .some((other) => other !== declared && nameOf(other) === name);
-  return module.named(name).filter((use) => {
-    if (use.start === declared.start || isKey(use, module.parentOf(use))) return false;
-    let around = use;
-    while (around !== scope && around !== module.program && !isHiddenIn(around)) {
-      around = module.parentOf(around);
-    }
-    return around === scope;
-  });
+  return module
+    .named(name)
+    .values()
+    .filter((use) => {
+      if (use.start === declared.start || isKey(use, module.parentOf(use))) return false;
+      let around = use;
+      while (around !== scope && around !== module.program && !isHiddenIn(around)) {
+        around = module.parentOf(around);
+      }
+      return around === scope;
+    });
 }
 
 function isKey(node: Node, parent: Node): boolean {

@@ -1,7 +1,7 @@
 import type { CallExpression, NewExpression, Node } from "oxc-parser";
 import { type Edit, edited, isPure, type Module, nameOf, replacing } from "./module.ts";
 import type { SourceTree } from "./source-tree.ts";
-import { isEmptyPattern, referencesTo, targetOf } from "./unused-names.ts";
+import { isEmptyPattern, isUsed, targetOf } from "./unused-names.ts";
 
 type Call = CallExpression | NewExpression;
 
@@ -57,8 +57,8 @@ function unusedParameterIn(module: Module): Parameter | undefined {
         parameter.type === "TSParameterProperty"
           ? parameter.accessibility === "private" &&
             !new RegExp(`this\\.${name}\\b|\\b${name}\\b[\\w\\s,]*} = this;`).test(module.text) &&
-            referencesTo(target, owner, module).length === 0
-          : referencesTo(target, owner, module).length === 0;
+            !isUsed(target, owner, module)
+          : !isUsed(target, owner, module);
       if (isUnused && !/^(_|this$)/.test(name)) return { owner, index, name };
     }
   }
@@ -77,6 +77,7 @@ function callsOf(
   const name = nameOf(id);
   if (name === undefined) return undefined;
   if (around.type === "VariableDeclarator" && around.id.typeAnnotation) return undefined;
+  if (isMethod && around.accessibility !== "private" && declarationsOf(name, tree) !== 1) return undefined;
   const mayUse = (path: string): boolean =>
     isMethod
       ? around.accessibility !== "private" && tree.texts.get(path)!.includes(`.${name}(`)
@@ -102,8 +103,7 @@ function callsOf(
       calls.push([module, call]);
     }
   }
-  const isUnique = !isMethod || around.accessibility === "private" || declarationsOf(name, tree) === 1;
-  return calls.length > 0 && isUnique ? calls : undefined;
+  return calls.length > 0 ? calls : undefined;
 }
 
 /** Finds the name by which a function is called. */
