@@ -1,12 +1,12 @@
 // The invariant: a fork that has added a rule, a field, a command and a rejection, and has data, merges a release that adds one of
 // each. Its past replays unchanged, no id collides, and each side's changes are activated by themselves.
-import { readFileSync } from "node:fs";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
 import { CleanClone } from "../../framework/host/test/clean-clone.ts";
 import { operator, rules } from "../../trading/test/share-market.ts";
+import { forkExampleIn } from "./fork-example.ts";
 import { makeLaterRelease, nextVersionOf, UNLUCKY } from "./later-release.ts";
 
 const GIT = "git -c user.name=Fork -c user.email=fork@example.org";
@@ -49,14 +49,12 @@ test("the fork's changes, as the products' READMEs print them, wait for the fork
   await shell("git checkout -qb release && git checkout -qb fork");
   const reader = await PageRunner.in(clone);
   for (const product of ["exchange", "ticketing"]) {
-    const page = readFileSync(`domain/${product}/README.md`, "utf8");
-    await reader.follow(/^## Change it in a fork$[^]*?(?=^## |(?![^]))/m.exec(page)![0]);
+    await reader.follow(forkExampleIn(`domain/${product}/README.md`));
   }
-  await shell(`npx tsc -b && git add -A && ${GIT} commit -qm Fork`);
-  const tests = await shell(
-    "npx vitest run --mode fast apps/trading/test/fork apps/theatre/test/fork --maxWorkers 1",
+  // forks.release.test.ts checks the types of these changes, and runs their tests.
+  await shell(
+    `npx tsc -b --noCheck domain/exchange domain/ticketing && git add -A && ${GIT} commit -qm Fork`,
   );
-  expect(tests).toMatch(/Tests .*2 passed/);
 
   await start("data/fork");
   await expectEachActivation([], ["exchange-fork", "ticketing-fork"]);

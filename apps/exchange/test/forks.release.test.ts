@@ -11,11 +11,12 @@ import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
 import { CleanClone, copyCompiled, linkInstalled } from "../../framework/host/test/clean-clone.ts";
 import { WorkFolder } from "../../framework/host/test/work-folder.ts";
+import { forkExampleIn } from "./fork-example.ts";
 import { makeLaterRelease, nextVersionOf } from "./later-release.ts";
 
 // Each fork is made from the last commit: one by following the README, one by the page on forks, and one directly.
 
-/** The only fork that runs `AFFECTED_TESTS`; the others run `FEW_TESTS`. Without it, all run every fast and thorough test. */
+/** The only fork that runs `AFFECTED_TESTS`; all run `FEW_TESTS`. Without it, all run every fast and thorough test too. */
 const TESTED = process.env["KEEP_TESTED"];
 /** Tests that may discover products or read what `keep` rewrites. The layers below run the same code as in this clone. */
 const AFFECTED_TESTS = "apps/ docs/ loadtest/ domain/contract/";
@@ -74,8 +75,9 @@ describe("the trading fork", () => {
     await expectToServe("book BTC-USD", "65010.00");
   });
 
+  checkSources("trading", /stripe|pdfkit|jsqr/);
   // Each check is a whole build, so CI checks only the smaller fork.
-  if (TESTED !== "none") checkFork("trading", /stripe|pdfkit|jsqr/);
+  if (TESTED !== "none") checkBuild("trading");
 
   describe("without every optional part", () => {
     test("is made by a second keep, which gives it a name and a short README", async () => {
@@ -91,6 +93,12 @@ describe("the trading fork", () => {
       const readme = readFileSync(path("README.md"), "utf8");
       expect(readme).toMatch(/^# Acme & Co\n[^]*npm run test:product/);
       expect(JSON.parse(readFileSync(path("package.json"), "utf8"))).toMatchObject({ name: "acme-co" });
+    });
+
+    checkSources("trading", /stripe|pdfkit|jsqr|jspurefix|ibantools|csv-parse/);
+
+    test("starts under that name, with a rule of its own", async () => {
+      await addRuleOf("exchange");
       const output = await startAfresh();
       expect(output).toContain("Acme & Co: node 1 is ready");
       expect(output).not.toContain("Lockstep trading");
@@ -99,7 +107,7 @@ describe("the trading fork", () => {
       await expectNoLeftovers(output, Object.keys(options) as Option[]);
     });
 
-    checkFork("trading", /stripe|pdfkit|jsqr|jspurefix|ibantools|csv-parse/);
+    checkBuild("trading", "apps/trading/test/fork");
   });
 });
 
@@ -110,7 +118,7 @@ describe("the theatre fork", () => {
   let reader: PageRunner;
   let updating: string;
 
-  test("is made and starts, as its page says", async () => {
+  test("is made as its page says", async () => {
     let page: string;
     [reader, page] = await readerOf(FORK_PAGE, "my-venue");
     const [cloning, rest] = splitBefore(page, 'npm run keep -- theatre --name "Old Town Theatre"');
@@ -122,12 +130,19 @@ describe("the theatre fork", () => {
     copyCompiled(path(""));
     rmSync(path("apps/theatre/dist"), { recursive: true });
     await reader.follow(splitBefore(forking, "npm start")[0]);
+    expect(reader.transcript).toMatch(/begins with these versions.*ticketing \d+, accounts \d+/);
+  });
+
+  checkSources("theatre", /lightweight-charts/);
+
+  test("starts with a rule of its own", async () => {
+    await addRuleOf("ticketing");
     const output = await startAfresh();
     await expectToServe("shows", "on sale");
     await expectNoLeftovers(output, ["fix", "binance", "customers"]);
   });
 
-  checkFork("theatre", /lightweight-charts/);
+  checkBuild("theatre", "apps/theatre/test/fork");
 
   test("refuses the log of an earlier version, and names the build that opens it", async () => {
     const replaying = `
@@ -140,19 +155,11 @@ describe("the theatre fork", () => {
       const machine = new StateMachine({ ...recorded, services: () => application.services(), versions });
       for (const batch of batches) if (machine.halt === undefined) machine.apply(batch);
       console.log(machine.halt.error.message);`;
-    expect(await folder.runIn(clone, "node", "-e", replaying)).toMatch(
-      /version \d of ticketing .*--with-past/,
-    );
+    expect(await folder.runIn(clone, "node", "-e", replaying)).toMatch(/version \d of \w+ .*--with-past/);
   });
 
-  test("with a rule of its own and data, merges a release that adds a version, and replays its past unchanged", async () => {
+  test("with that rule and its data, merges a release that adds a version, and replays its past unchanged", async () => {
     await shell("git checkout -q ."); // A test may have recorded a log.
-    const readme = readFileSync(path("domain/ticketing/README.md"), "utf8");
-    await reader.follow(/^## Change it in a fork$[^]*?(?=^## )/m.exec(readme)![0]);
-    await shell("git add -A && git commit -qm Rule");
-    await startAfresh();
-    await expectToServe("shows", "on sale");
-    await folder.stopNodes();
     const replayed = async (): Promise<string> =>
       /state hash:? +(\w+)/.exec(await shell("node apps/cli/dist/main.js replay --data data/theatre"))![1];
     const before = await replayed();
@@ -174,10 +181,31 @@ describe("the theatre fork", () => {
       ":!domain/exchange",
     );
     expect(await shell("git diff --name-only HEAD~")).toBe(ofRelease);
-    expect(comparisonsIn("ticketing")).toEqual([`version >= ${nextVersionOf(ticketingContract)}`]);
+    expect(comparisonsIn("theatre")).toEqual([`version >= ${nextVersionOf(ticketingContract)}`]);
     await shell("npx tsc -b --noCheck domain/ticketing apps/framework/host");
     expect(await replayed()).toBe(before);
   });
+});
+
+test("a fork that has data keeps all versions, also when it merges a release in a folder without data", async () => {
+  [folder, clone] = [new WorkFolder(), "fork"];
+  onTestFinished(() => folder.remove());
+  Object.assign(folder.env, COMMITTER);
+  await folder.run("git", "clone", "--quiet", "--shared", repositoryRoot, clone);
+  await shell("git branch published && mkdir -p data/theatre");
+  // This repository's tests replay these logs with these rules.
+  const changed =
+    "git diff --name-only published HEAD -- 'domain/*.ts' apps/theatre/test/recorded ':!domain/exchange'";
+  expect(keep(path(""), "theatre").oldestVersions).toBeUndefined();
+  expect(await shell(`git commit -qam Keep && git branch lockstep && ${changed}`)).toBe("");
+
+  await shell("git worktree add -q ../release published");
+  makeLaterRelease(path("../release"));
+  await shell(
+    "cd ../release && git commit -qam Later && git checkout -q lockstep && git read-tree -u --reset published",
+  );
+  keep(path("../release"), "theatre");
+  expect(await shell(`git -C ../release commit -qam Update && git merge -q lockstep && ${changed}`)).toBe("");
 });
 
 describe("the framework fork", () => {
@@ -203,11 +231,17 @@ describe("the framework fork", () => {
     await expect(fetch(folder.url)).rejects.toThrow("fetch failed");
   });
 
-  checkFork("framework", /stripe/);
+  checkSources("framework", /stripe/);
+  checkBuild("framework");
 });
 
-/** Adds the tests that all forks share. @param lacks packages of the other products */
-function checkFork(product: string, lacks: RegExp): void {
+/** The framework has none, and is not folded. */
+function ownServiceOf(product: string): string[] {
+  return products[product].services.slice(0, 1).map(({ name }) => name);
+}
+
+/** Adds the tests of a fork as `keep` leaves it. @param lacks packages of the other products */
+function checkSources(product: string, lacks: RegExp): void {
   test("lacks the rest with its packages, and a second keep changes nothing", async () => {
     expect(existsSync(path("apps/exchange"))).toBe(false);
     const locked = readFileSync(path("package-lock.json"), "utf8");
@@ -216,27 +250,31 @@ function checkFork(product: string, lacks: RegExp): void {
     expect(await shell("git status --porcelain")).toBe("");
   });
 
-  test.each(products[product].services)(
-    "has only today's rules of $name, and passes lint",
-    async ({ name, folder: rules }) => {
-      expect(comparisonsIn(name)).toEqual([]);
-      const { application } = products[product];
-      expect(
-        await shell(`git ls-files ${rules}/legacy ${application}/legacy '${application}/*/from-release-*'`),
-      ).toBe("");
-      await shell(`npx oxlint ${rules} ${application} && npx oxfmt --check ${rules} ${application}`);
-    },
-  );
-
-  test("compiles and passes its tests", async () => {
-    const few = product === "framework" ? FEW_TESTS : `${FEW_TESTS} ${WITHOUT_ARCHITECTURE}`;
-    const filters = TESTED === undefined ? "" : TESTED === product ? AFFECTED_TESTS : few;
-    expect(await shell(`npm test -- ${filters}`)).toMatch(/Test Files .*\d+ passed/);
-    if (TESTED === undefined) await shell("npm run test:thorough"); // It throws if a test fails.
+  test.each(ownServiceOf(product))("has only today's rules, and passes lint", async () => {
+    expect(comparisonsIn(product)).toEqual([]);
+    expect(await shell("git ls-files '*/legacy/*' '*/from-release-*' ':!cluster'")).toBe("");
+    await shell("npx oxlint apps domain && npx oxfmt --check apps domain");
   });
 
-  test.each(products[product].services)(
-    "gives this repository's replies and hashes for the newest log of $name",
+  test.each((TESTED ?? product) === product ? [product] : [])("passes its tests", async () => {
+    expect(await shell(`npm test -- ${TESTED === product ? AFFECTED_TESTS : ""}`)).toMatch(
+      /Test Files .*\d+ passed/,
+    );
+    if (TESTED === undefined) await shell("npm run test:thorough"); // It throws if a test fails.
+  });
+}
+
+/** Adds the tests that need a whole build. @param ownTest that of the fork's own rule, so that one build checks both */
+function checkBuild(product: string, ownTest = ""): void {
+  test("compiles, and passes the tests of its manual and its own", async () => {
+    const excluded = product === "framework" ? "" : WITHOUT_ARCHITECTURE;
+    const output = await shell(`npm test -s -- ${ownTest} ${FEW_TESTS} --reporter verbose ${excluded}`);
+    expect(output).toMatch(/Test Files .*\d+ passed/);
+    expect(output).toContain(ownTest);
+  });
+
+  test.each(ownServiceOf(product))(
+    "gives this repository's replies and hashes for the newest log",
     async () => {
       const replays = `npx vitest run --mode thorough ${products[product].application}/test/recorded-logs`;
       expect(await shell(`NO_COLOR=1 ${replays} -t 'answered as it was'`)).toMatch(/Tests +1 passed/);
@@ -278,11 +316,22 @@ function splitBefore(page: string, command: string): [string, string] {
   return [`${page.slice(0, at)}\ntrue\n\`\`\`\n`, `\n\`\`\`sh${page.slice(at)}`]; // A block must not be empty.
 }
 
-/** Lists the comparisons with a version in the rules of a service. */
-function comparisonsIn(service: string): string[] {
-  return repositoryFiles(path(""), `domain/${service}/*.ts`)
-    .filter((file) => !file.includes("/test/"))
+/** Lists the comparisons with a version in a product. Its example extensions count their own versions. */
+function comparisonsIn(product: string): string[] {
+  const { application, services } = products[product];
+  const folders = [application, "domain/bank", ...services.map((service) => service.folder)];
+  return repositoryFiles(path(""), ...folders)
+    .filter((file) => /\.tsx?$/.test(file) && !/\/(test|testing)\/|^apps\/\w+\/extensions\//.test(file))
     .flatMap((file) => readFileSync(path(file), "utf8").match(/\bversion ([<>]=?|[=!]==) [A-Z\d]\w*/g) ?? []);
+}
+
+/** Makes and commits the changes that the README of a service prints. */
+async function addRuleOf(service: string): Promise<void> {
+  await shell("git checkout -q ."); // A test may have recorded a log.
+  const reader = await PageRunner.in(folder);
+  await reader.type(`cd ${clone}`);
+  await reader.follow(forkExampleIn(path(`domain/${service}/README.md`)));
+  await shell("git add -A && git commit -qm Rule");
 }
 
 /** Runs `npm start` without the data from before the fork. @returns its output */
