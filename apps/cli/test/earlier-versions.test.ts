@@ -25,6 +25,7 @@ const raised: Application = { ...betting, version: 2 };
 
 let data: string;
 let node: string;
+// @before accounts 4
 beforeEach(() => {
   data = mkdtempSync(join(tmpdir(), "lockstep-earlier-"));
   onTestFinished(() => rmSync(data, { recursive: true }));
@@ -58,6 +59,7 @@ function pastOf(batches: readonly Batch[]): Past {
   };
 }
 
+// @before accounts 4
 test("tools replay a log that counts all services with one number by the versions that its services had", () => {
   const machine = machinesOf(raised, node)(1);
   machine.countTogether(2, 1);
@@ -68,6 +70,7 @@ test("tools replay a log that counts all services with one number by the version
   expect(versionIn(machineAt(past, replayableOf(raised, node), 2))).toBe(1);
 });
 
+// @before accounts 4
 test("a capture of such a log has the versions with it", () => {
   const maker = new BatchMaker();
   const past = pastOf([maker.system([encodeActivateVersion(2)]), maker.system([encodeTimePassed()])]);

@@ -82,15 +82,16 @@ async function payAndReturn({ orderId = "", amount }: Awaited<ReturnType<typeof 
   await office.command("ticketing.return-tickets", { tickets: [{ ticketId: tickets[0]!.ticketId }] });
 }
 
-// @before ticketing 9
 test("ten years on, after a restore and with other settings, each document prints as it was issued", async () => {
   const [data, site] = [
     makeDirectory(),
     folder({ name: "Old Town Theatre", timeZone: "UTC" }, "Tax number 17"),
   ];
+  // @before ticketing 6
   const inVersion5 = capVersions(5);
   await start({ data, site });
   const venue = await openVenue(office);
+  // @before ticketing 6
   inVersion5.mockRestore();
   const { payeeAccountId } = venue;
   await announceSeason(office, venue, { showCount: 1 });
@@ -98,7 +99,9 @@ test("ten years on, after a restore and with other settings, each document print
   await payAndReturn(await invoice(payeeAccountId, "Early School"));
   const carried = await printed("/invoices/1");
   const books = `?account=${payeeAccountId}&month=${new Date().toISOString().slice(0, 7)}`;
-  expect([carried.length, await documentsOf(office, { paymentId: "1" })]).toEqual([2, []]);
+  expect(carried).toHaveLength(2);
+  // @before ticketing 6
+  expect(await documentsOf(office, { paymentId: "1" })).toEqual([]);
   expect(await printed(`/documents${books}`)).toEqual([expect.stringContaining("Early School")]);
   await node.stop();
 

@@ -9,6 +9,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type SeatInput, seatMapModel, type SeatOutput } from "../testing/models/seat-map-model.ts";
 import { type Drawn, record, type Step } from "../../framework/testing/test/checkers/recorded-draws.ts";
+import { EXTERNAL_ACCOUNT } from "@lockstep/domain/accounts/accounts";
 
 /** Compares the model of a seat map with the real ticket office: a mistake on either side appears in a history. */
 const SEATS = 8;
@@ -124,17 +125,21 @@ test.each<{ name: string; history: [SeatInput, SeatOutput][] }>([
 function recordSeats(drawn: Drawn<SeatChoice>, holdsTimeOut: boolean): Operation<SeatInput, SeatOutput>[] {
   const office = openOffice();
   const holds: { readonly holdId: number; readonly owner: number }[] = [];
-  return record(drawn, ({ kind, seats, customer: owner, ago, waitUs }): Step<SeatInput, SeatOutput> => {
+  const holders: number[] = [];
+  return record(drawn, ({ kind, seats, customer: wish, ago, waitUs }): Step<SeatInput, SeatOutput> => {
     const section = "1";
     if (kind === "map") return { input: { kind, section }, perform: () => mapOf(office) };
     const hold = holds.at(-1 - ago);
     if (kind === "hold" || hold === undefined) {
       const perform = (isKnown: boolean): SeatOutput => {
         if (holdsTimeOut) office.advanceTo(office.now + waitUs);
+        // A customer's new hold takes seats from her earlier ones, which the model does not know.
+        const owner = [wish, 2, 3, 4, 5].find((each) => seats.every((seat) => holders[seat] !== each))!;
         const wanted = { showId: 1, accountId: owner, seats: seats.map((seat) => ({ seat })) };
         const [reply] = office.send("HoldSeats", wanted, customer(owner));
         if (reply!.message === "SeatTaken") return { kind: "taken" };
         const holdId = reply!["holdId"] as number;
+        for (const seat of seats) holders[seat] = owner;
         if (isKnown) holds.push({ holdId, owner }); // A client uses only ids that it received.
         return { kind: "held", holdId };
       };
@@ -153,6 +158,8 @@ function recordSeats(drawn: Drawn<SeatChoice>, holdsTimeOut: boolean): Operation
 /** Opens an office with a row of separated seats, so that no choice leaves a single one. */
 function openOffice(): BoxOfficeHost {
   const office = new BoxOfficeHost();
+  for (const owner of [4, 5])
+    {office.ledger.transfer(EXTERNAL_ACCOUNT, office.ledger.openAccount(owner), 1, 1_000);}
   const seats = Array.from({ length: SEATS }, (_, x) => {
     return { label: `${x}`, x, y: 0, category: 1, attributes: 0, besidePrevious: false };
   });

@@ -27,7 +27,7 @@ const personalData = new PersonalData(
   () => ({ keys: { keyringId: 0 } }) as StateMachine,
 );
 
-/** Makes a message as version 2 of the gift cards did, with the code in all its custom fields. */
+/** Makes a message as version 2 of the extension did, with the code in all its custom fields. */
 function filled(fields: Fields): object {
   const values = Object.entries(fields).map(([name, field]) => {
     if (field.kind === "group") return [name, [filled(field.fields)]];

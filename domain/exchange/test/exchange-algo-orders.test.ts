@@ -5,6 +5,7 @@ import { Exchange } from "../exchange-service.ts";
 import { alice, bob, carol, ExchangeScenario, MARKET, MONEY, SHARES } from "./exchange-scenario.ts";
 import { START_US } from "../../contract/test/scenario.ts";
 import { loadState, recordState } from "../../contract/test/state-record.ts";
+import { ALGO_RULES } from "../exchange-versions.ts";
 
 const MINUTE = 60_000_000;
 
@@ -81,7 +82,6 @@ test("parts with a limit price buy nothing above it", () => {
   expect(minutes(exchange, 2)).toEqual([5, 10]);
 });
 
-// @before exchange 9
 test("the exchange goes on without the client, and on a node that began with a snapshot", () => {
   const exchange = open();
   exchange.sell(bob, 50, 100);
@@ -92,7 +92,7 @@ test("the exchange goes on without the client, and on a node that began with a s
   const loaded = loadState(new Exchange(ledger), recordState(exchange.exchange, 3), 3);
   expect(recordState(loaded, 3)).toEqual(recordState(exchange.exchange, 3));
   exchange.scenario.replace(exchangeService(loaded));
-  exchange.scenario.at(START_US + 9 * MINUTE);
+  minutes(exchange, 9);
   const { orders } = exchange.ask(alice, "WorkedOrders").reply as unknown as { orders: object[] };
   expect(orders).toMatchObject([
     { isOver: false, remainingLots: 10 },
@@ -100,7 +100,7 @@ test("the exchange goes on without the client, and on a node that began with a s
   ]);
 });
 
-// @before exchange 9
+// @before exchange 4
 test("after a time without a leader, the parts that are left share the quantity", () => {
   const exchange = open();
   exchange.sell(bob, 50, 100);
@@ -109,7 +109,14 @@ test("after a time without a leader, the parts that are left share the quantity"
   expect(newest(exchange)).toMatchObject({ placedCount: 9, executedLots: 50 });
 });
 
-// @before exchange 9
+test("after a time without a leader, an order catches up gradually", () => {
+  const exchange = open(10_000, ALGO_RULES);
+  exchange.sell(bob, 50, 100);
+  begin(exchange, "PlaceTwap", { quantityLots: 100, partCount: 10, durationUs: 10 * MINUTE });
+  exchange.scenario.at(START_US + 8 * MINUTE + 1);
+  expect(newest(exchange)).toMatchObject({ placedCount: 9, executedLots: 30 });
+});
+
 test("a part that a halted market refuses is made up for, and a delisted market ends the order", () => {
   const exchange = open();
   exchange.sell(bob, 50, 100);
@@ -125,8 +132,11 @@ test("a part that a halted market refuses is made up for, and a delisted market 
   expect(minutes(exchange, 1)).toEqual([6]);
   expect(newest(exchange).rejection).toBe(0);
   exchange.byOperator("DelistMarket", { marketId: MARKET });
+  // @before exchange 4
   exchange.scenario.at(START_US + 3 * MINUTE).publishes("WorkedOrderChanged", { isCancelled: true });
+  // @before exchange 4
   expect(newest(exchange)).toMatchObject({ rejection: RejectionCode.UnknownMarket, executedLots: 6 });
+  expect(newest(exchange)).toMatchObject({ isCancelled: true, executedLots: 6 });
   exchange.by(alice, "PlaceTwap", twap).isRejected("UnknownMarket", MARKET);
 });
 

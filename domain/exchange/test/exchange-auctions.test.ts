@@ -222,10 +222,11 @@ describe("an order for a part of the day", () => {
     at(exchange, 60).publishes("OrderFilled", { orderId, priceTicks: 100, quantityLots: 3 });
   });
 
-  // @before exchange 9
   test("is rejected if there is no such part, or with terms that do not fit", () => {
     const exchange = funded();
-    for (const validFor of Object.values(Validity)) {
+    // @before exchange 4
+    exchange.buy(alice, 1, 100, { validFor: Validity.Day }).isRejected("NoSuchPart");
+    for (const validFor of [Validity.Opening, Validity.Closing]) {
       exchange.buy(alice, 1, 100, { validFor }).isRejected("NoSuchPart");
     }
     exchange.buy(alice, 5, 100, { validFor: Validity.Closing, visibleLots: 1 }).isRejected("BadTerms");

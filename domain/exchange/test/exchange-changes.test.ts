@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { CancelReason, OrderStatus, SelfTradePrevention } from "../exchange-messages.ts";
-import { VENUE_FEE_ACCOUNTS } from "../exchange-versions.ts";
+import { PAST_ORDERS_KNOWN, VENUE_FEE_ACCOUNTS } from "../exchange-versions.ts";
 import type { Outcome } from "../../contract/test/scenario.ts";
 import { FIRST_SIGNED_UP_ID } from "../../contract/values/principal-ids.ts";
 import {
@@ -46,14 +46,16 @@ describe("cancel", () => {
     exchange.by(alice, "CancelOrder", { clientOrderId: 8 }).isRejected("UnknownOrder", 8);
   });
 
-  // @before exchange 9
   test("the id of a closed order never names a new one", () => {
     const exchange = funded();
     const past = orderIdOf(exchange.buy(alice, 5, 100));
     exchange.by(alice, "CancelOrder", { orderId: past });
     const today = orderIdOf(exchange.buy(alice, 5, 100)); // The new order has the same slot of the pool.
     expect(today % 2 ** 24).toBe(past % 2 ** 24);
+    // @before exchange 2
     exchange.by(alice, "CancelOrder", { orderId: past }).isRejected("UnknownOrder", past);
+    exchange.scenario.activate(PAST_ORDERS_KNOWN);
+    exchange.by(alice, "CancelOrder", { orderId: past }).isRejected("OrderClosed");
     expect(exchange.bids).toEqual(["5@100 (1)"]);
   });
 });
@@ -192,23 +194,21 @@ describe("self-trade prevention", () => {
     expect(exchange.balance(alice, SHARES)).toEqual({ free: 10_003, held: 0 });
   });
 
-  // @before exchange 9
   test.each([
+    // @before exchange 4
     [3, SelfTradePrevention.CancelNewest, 2],
+    // @before exchange 4
     [3, SelfTradePrevention.Decrement, 0],
     [4, SelfTradePrevention.CancelNewest, 10],
     [4, SelfTradePrevention.Decrement, 8],
-  ])(
-    "counts the hidden lots of a resting iceberg from version 4 on (version %i, mode %i)",
-    (version, mode, lots) => {
-      const exchange = funded();
-      exchange.scenario.activate(version);
-      exchange.sell(alice, 10, 100, { visibleLots: 2 });
-      exchange
-        .buy(alice, 2, 100, { selfTradePrevention: mode })
-        .publishes("SelfTradePrevented", { quantityLots: 2, restingRemainingLots: lots });
-    },
-  );
+  ])("counts the hidden lots of a resting iceberg from version 4 on (case %#)", (version, mode, lots) => {
+    const exchange = funded();
+    exchange.scenario.activate(version);
+    exchange.sell(alice, 10, 100, { visibleLots: 2 });
+    exchange
+      .buy(alice, 2, 100, { selfTradePrevention: mode })
+      .publishes("SelfTradePrevented", { quantityLots: 2, restingRemainingLots: lots });
+  });
 
   test("cancel both", () => {
     const exchange = funded();
@@ -336,7 +336,6 @@ describe("queries", () => {
   });
 });
 
-// @before exchange 9
 test("from version 9, no market gets the account of somebody who has signed up as its fee account", () => {
   const exchange = new ExchangeScenario();
   const feeAccountId = exchange.byOperator("OpenAccount", { ownerPrincipalId: FIRST_SIGNED_UP_ID }).reply![
@@ -344,10 +343,13 @@ test("from version 9, no market gets the account of somebody who has signed up a
   ];
   const list = (symbol: string): Outcome =>
     exchange.byOperator("CreateMarket", { ...plainMarket, symbol, feeAccountId });
+  // @before exchange 9
   exchange.scenario.activate(VENUE_FEE_ACCOUNTS - 1);
+  // @before exchange 9
   const marketId = list("EARLY").replies("MarketCreated").reply!["marketId"];
   exchange.scenario.activate(VENUE_FEE_ACCOUNTS);
   list("LATE").isRejected("CustomerFeeAccount");
   exchange.byOperator("ChangeMarket", { marketId: MARKET, feeAccountId }).isRejected("CustomerFeeAccount");
+  // @before exchange 9
   exchange.byOperator("ChangeMarket", { marketId, openOrdersMax: 5 }).replies("MarketChanged");
 });

@@ -97,10 +97,10 @@ describe("a stop order", () => {
     expect(triggered.map((event) => event["orderId"])).toEqual([first, deepest, second]);
   });
 
-  // @before exchange 9
-  test("can be cancelled, but not amended", () => {
+  test("can be cancelled", () => {
     const exchange = tradingAt100();
     const orderId = orderIdOf(exchange.sellAtMarket(alice, 5, stopAt(98)));
+    // @before exchange 3
     exchange.by(alice, "AmendOrder", { orderId, quantityLots: 4 }).isRejected("CannotBeAmended", orderId);
     exchange
       .by(alice, "CancelOrder", { orderId })

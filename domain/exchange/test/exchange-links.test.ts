@@ -111,14 +111,13 @@ describe("a bracket", () => {
     expect(exchange.ask(alice, "OpenOrders").reply).toMatchObject({ orders: [] });
   });
 
-  // @before exchange 9
   test("has both orders at once if its entry is filled at once", () => {
     const exchange = tradingAt100();
     exchange
       .by(alice, "PlaceBracket", { ...bracket, priceTicks: 102 })
       .replies("BracketPlaced", { status: OrderStatus.Filled, executedLots: 10 });
-    const { orders } = exchange.ask(alice, "OpenOrders").reply as unknown as { orders: object[] };
-    expect(orders).toMatchObject([
+    const { orders } = exchange.ask(alice, "OpenOrders").reply as unknown as { orders: { status: number }[] };
+    expect(orders.toSorted((one, other) => one.status - other.status)).toMatchObject([
       { priceTicks: 103, status: OrderStatus.Open, remainingLots: 10 },
       { triggerPriceTicks: 97, status: OrderStatus.Waiting, remainingLots: 10 },
     ]);

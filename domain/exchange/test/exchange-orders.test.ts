@@ -12,8 +12,16 @@ import {
   orderIdOf,
 } from "./exchange-scenario.ts";
 import { START_US } from "../../contract/test/scenario.ts";
+import { PAST_ORDERS_KNOWN } from "../exchange-versions.ts";
+import { exchangeContract } from "../exchange-contract.ts";
 
 const funded = (market = {}): ExchangeScenario => new ExchangeScenario(market).withFunds(10_000);
+
+function fundedToday(market: object): ExchangeScenario {
+  const exchange = new ExchangeScenario(market);
+  exchange.scenario.activate(exchangeContract.version);
+  return exchange.withFunds(10_000);
+}
 
 describe("a limit order", () => {
   test("rests if it matches no order", () => {
@@ -166,7 +174,6 @@ describe("immediate or cancel, fill or kill", () => {
 describe("good till date", () => {
   const until = (expiresAtUs: number): object => ({ timeInForce: TimeInForce.GoodTillDate, expiresAtUs });
 
-  // @before exchange 9
   test("an order expires at its time and releases its hold", () => {
     const exchange = funded();
     const orderId = orderIdOf(exchange.buy(alice, 5, 100, until(START_US + 500)));
@@ -178,7 +185,8 @@ describe("good till date", () => {
       .publishes("BookLevelChanged", { priceTicks: 100, quantityLots: 0, orderCount: 0 })
       .publishes("TopOfBookChanged", { bidPriceTicks: 0 });
     expect(exchange.balance(alice, MONEY)).toEqual({ free: 10_000, held: 0 });
-    exchange.by(alice, "CancelOrder", { orderId }).isRejected("UnknownOrder");
+    exchange.scenario.activate(PAST_ORDERS_KNOWN);
+    exchange.by(alice, "CancelOrder", { orderId }).isRejected("OrderClosed");
   });
 
   test("an order that is filled, cancelled or amended away leaves no timer", () => {
@@ -253,7 +261,18 @@ describe("filters", () => {
     exchange.buy(alice, 5, 110).replies("OrderPlaced");
   });
 
-  // @before exchange 9
+  test("the price band follows the last trade after a rest", () => {
+    const exchange = fundedToday({ referencePriceTicks: 100, priceBandPpm: 100_000 });
+    exchange.sell(alice, 1, 110);
+    exchange.buy(bob, 1, 110);
+    exchange.buy(alice, 1, 121).isRejected("OutsidePriceBand", 110);
+    exchange.scenario.at(START_US + 60_000_000);
+    exchange.buy(alice, 1, 122).isRejected("OutsidePriceBand", 121);
+    exchange.buy(alice, 1, 98).isRejected("OutsidePriceBand", 99);
+    exchange.buy(alice, 1, 121).replies("OrderPlaced");
+  });
+
+  // @before exchange 2
   test("the price band follows the last trade", () => {
     const exchange = funded({ referencePriceTicks: 100, priceBandPpm: 100_000 });
     exchange.sell(alice, 1, 110);
@@ -324,7 +343,19 @@ describe("funds", () => {
 });
 
 describe("fees", () => {
-  // @before exchange 9
+  test("maker and taker pay their fees, rounded up, to the fee account", () => {
+    const exchange = fundedToday({ makerFeePpm: 1_000, takerFeePpm: 2_000 });
+    exchange.sell(alice, 15, 100);
+    exchange
+      .buy(bob, 15, 100)
+      .publishes("OrderFilled", { accountId: alice.accountId, quoteAmount: 1_500, feeAmount: 2 }) // 1.5
+      .publishes("OrderFilled", { accountId: bob.accountId, quoteAmount: 1_500, feeAmount: 3 });
+    expect(exchange.balance({ accountId: FEE_ACCOUNT }, MONEY)).toEqual({ free: 5, held: 0 });
+    expect(exchange.balance(alice, MONEY)).toEqual({ free: 10_000 + 1_500 - 2, held: 0 });
+    expect(exchange.balance(bob, MONEY)).toEqual({ free: 10_000 - 1_500 - 3, held: 0 });
+  });
+
+  // @before exchange 2
   test("maker and taker pay their fees, rounded half to even, to the fee account", () => {
     const exchange = funded({ makerFeePpm: 1_000, takerFeePpm: 2_000 });
     exchange.sell(alice, 5, 100);
@@ -342,7 +373,6 @@ describe("fees", () => {
     expect(exchange.balance(bob, MONEY)).toEqual({ free: 10_000 - 2_000 - 4, held: 0 });
   });
 
-  // @before exchange 9
   test("many small fills cost what one large one costs", () => {
     const exchange = funded({ makerFeePpm: 0, takerFeePpm: 4_000 });
     for (let n = 0; n < 10; n++) exchange.sell(alice, 1, 100);
@@ -351,7 +381,9 @@ describe("fees", () => {
       .all("OrderFilled")
       .filter((fill) => fill["liquidity"] === 1)
       .map((fill) => fill["feeAmount"] as number);
+    // @before exchange 2
     expect(fees).toEqual([0, 1, 0, 1, 0, 0, 1, 0, 1, 0]); // 0.4, 0.8, 1.2, ... 4.0
+    expect(fees.filter((fee) => fee > 0)).toEqual([1, 1, 1, 1]);
     expect(exchange.balance(bob, MONEY).free).toBe(10_000 - 1_000 - 4);
   });
 
@@ -393,7 +425,6 @@ describe("client order ids", () => {
     exchange.buy(bob, 6, 100, { clientOrderId: 7 }).replies("OrderPlaced");
   });
 
-  // @before exchange 9
   test("is remembered for the last orders that were closed", () => {
     const exchange = funded();
     const first = exchange.buy(alice, 5, 100, { clientOrderId: 1 });
@@ -402,8 +433,11 @@ describe("client order ids", () => {
       exchange.buy(alice, 5, 100, { clientOrderId: n, timeInForce: TimeInForce.ImmediateOrCancel });
     }
     expect(exchange.buy(alice, 5, 100, { clientOrderId: 1 }).reply).toEqual(first.reply);
+    // @before exchange 2
     exchange.buy(alice, 5, 100, { clientOrderId: 33, timeInForce: TimeInForce.ImmediateOrCancel });
+    // @before exchange 2
     const anew = exchange.buy(alice, 5, 100, { clientOrderId: 1 });
+    // @before exchange 2
     expect(orderIdOf(anew)).not.toBe(orderIdOf(first));
   });
 

@@ -59,7 +59,10 @@ const ways: Record<string, (exchange: ExchangeScenario, wish: Wish) => string> =
     return why(exchange.by(alice, "ReplaceOrder", { ...order, priceTicks, quantityLots, ...more }));
   },
   "one with others behind it": (exchange, wish) => {
-    const behind = { takeProfitPriceTicks: 115, stopPriceTicks: 85 };
+    const behind = {
+      takeProfitPriceTicks: Math.max(115, wish.priceTicks + 1),
+      stopPriceTicks: Math.min(85, wish.priceTicks - 1),
+    };
     return why(exchange.by(alice, "PlaceBracket", { ...order, ...wish, ...behind }));
   },
   "one that waits for its trigger, whose price is held against the band of then": (exchange, wish) => {
@@ -105,7 +108,6 @@ function why({ reply }: Outcome): string {
 }
 
 describe("the rules of a market apply to every kind of order", () => {
-  // @before exchange 9
   test.each(Object.keys(ways))("for %s", (way) => {
     const refusals = wrong.map(([, wish]) => [ways[way]!(marketWithRules(), wish), wish]);
     expect(refusals).toEqual(wrong);

@@ -97,11 +97,11 @@ test("both assets of a market stay until it is delisted", () => {
   host.byOperator("CreateMarket", plainMarket).isRejected("UnknownAsset", SHARES);
 });
 
-// @before exchange 9
 test("a delisted market makes room for another one from version 5 on", () => {
   const host = emptyWith({ marketsMax: 1 });
   host.scenario.activate(4);
   host.byOperator("DelistMarket", { marketId: create(host, "ONE") });
+  // @before exchange 5
   host.byOperator("CreateMarket", plainMarket).isRejected("TooManyMarkets", 1);
   host.scenario.activate(MANY_MARKETS);
   expect(create(host, "TWO")).toBe(2);

@@ -45,8 +45,8 @@ const amounts = (host: BoxOfficeHost): number[] =>
 const enterCode = (host: BoxOfficeHost): string =>
   reply(host.send("UseVoucher", { showId: 7, accountId: 2, code: "spring" }, ann));
 
-// @before ticketing 9
 test.each([
+  // @before ticketing 9
   [8, [800, 200]],
   [9, [1_400, 200]],
 ])("in version %i, four passes that keep one place on the second day cost %j", (version, prices) => {

@@ -219,8 +219,8 @@ describe("a code at the counter", () => {
   });
 });
 
-// @before ticketing 9
 test.for([
+  // @before ticketing 8
   [7, "HoldPlaced"],
   [8, "SeatTaken"],
 ] as const)(
@@ -242,16 +242,14 @@ describe("a reservation whose card payment was requested", () => {
     return { host, holdId, paymentId };
   }
 
-  // @before ticketing 9
   test("is changed by a clerk since version 8, and never by its guest", () => {
-    const answers = [7, 8].map((version) => {
+    const answersIn = (version: number): string[] => {
       const { host, holdId } = reserved(version);
       return [ann, carl].map((caller) => move(host, holdId, [0, 1, 2], caller).message);
-    });
-    expect(answers).toEqual([
-      ["PaymentUnderWay", "PaymentUnderWay"],
-      ["PaymentUnderWay", "HoldPlaced"],
-    ]);
+    };
+    // @before ticketing 8
+    expect(answersIn(7)).toEqual(["PaymentUnderWay", "PaymentUnderWay"]);
+    expect(answersIn(8)).toEqual(["PaymentUnderWay", "HoldPlaced"]);
   });
 
   test("stays as it is once the money is authorised", () => {
@@ -277,7 +275,6 @@ describe("a reservation whose card payment was requested", () => {
   );
 });
 
-// @before ticketing 9
 test("a seat leads to its hold or ticket and its order, and a changed reservation is in the timeline", () => {
   const host = theatre();
   const holderOf = (seat: number): Message => host.send("SeatHolder", { showId: 7, seat }, carl)[0];
@@ -288,11 +285,11 @@ test("a seat leads to its hold or ticket and its order, and a changed reservatio
   expect(changed).toContainEqual(
     expect.objectContaining({ message: "OrderNoted", orderId: 1, ticketCount: 2 }),
   );
+  expect(holderOf(1)).toMatchObject({ holdId, orderId: 1 });
   const guests = [{ priceType: FREE }, { priceType: FREE }];
   expect(host.send("ChoosePriceTypes", { holdId, guests }, cora)).toContainEqual(
     expect.objectContaining({ message: "OrderNoted", amount: 0, clerkPrincipalId: 21 }),
   );
-  expect(holderOf(1)).toMatchObject({ holdId, orderId: 1 });
   host.send("SellHold", { holdId }, carl);
   expect([1, 2, 99].map(holderOf)).toEqual([
     { message: "SeatHolderDetails", ticketId: 2, orderId: 1 },

@@ -374,19 +374,20 @@ describe.each([STRICT_LIMITS - 1, STRICT_LIMITS])(
   },
 );
 
-test.each([REJECTED_SHOW_CHANGES - 1, REJECTED_SHOW_CHANGES])(
-  "a rejected change of a show serves the waiting list only before version 6 (%i)",
-  (version) => {
-    const theatre = new Theatre(version);
-    const holdId = theatre.hold(ben, { seatCount: 4 }, operator);
-    theatre.send("JoinWaitingList", { ...forAnn, seatCount: 2, category: 2 });
-    const ticketId = theatre.sell(ann);
-    theatre.must("ReleaseHold", { holdId });
-    expect(theatre.annsCount).toBe(1); // An offer would exceed her limit.
-    theatre.send("TransferTickets", { toAccountId: ben, tickets: [{ ticketId }] });
-    expect(theatre.send("ChangeShow", { showId, holdDurationUs: 0 }, operator).message).toBe(
-      "DurationOutOfRange",
-    );
-    expect(theatre.annsCount).toBe(version >= REJECTED_SHOW_CHANGES ? 0 : 2);
-  },
-);
+test.each([
+  // @before ticketing 6
+  REJECTED_SHOW_CHANGES - 1,
+  REJECTED_SHOW_CHANGES,
+])("a rejected change of a show does not serve the waiting list since version 6 (case %#)", (version) => {
+  const theatre = new Theatre(version);
+  const holdId = theatre.hold(ben, { seatCount: 4 }, operator);
+  theatre.send("JoinWaitingList", { ...forAnn, seatCount: 2, category: 2 });
+  const ticketId = theatre.sell(ann);
+  theatre.must("ReleaseHold", { holdId });
+  expect(theatre.annsCount).toBe(1); // An offer would exceed her limit.
+  theatre.send("TransferTickets", { toAccountId: ben, tickets: [{ ticketId }] });
+  expect(theatre.send("ChangeShow", { showId, holdDurationUs: 0 }, operator).message).toBe(
+    "DurationOutOfRange",
+  );
+  expect(theatre.annsCount).toBe(version >= REJECTED_SHOW_CHANGES ? 0 : 2);
+});

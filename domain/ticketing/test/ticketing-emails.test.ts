@@ -53,7 +53,7 @@ test("exchanged and resold tickets come by mail, because their former codes are 
   ]);
 });
 
-// @before ticketing 9
+// @before ticketing 4
 test("tickets are sent again to the address that bought them, in one mail for each account", () => {
   const host = withGuests();
   buy(host, holdSeats(host, [0])[0].holdId);

@@ -54,7 +54,6 @@ test("subscribers keep their discount on another evening", () => {
   expect(exchange(host, [1, 2], [0, 1], 10)).toMatchObject({ paidAmount: 1_600 });
 });
 
-// @before ticketing 9
 test("the window exchanges tickets that were paid in cash for cash", () => {
   const host = drawn(["........"]);
   host.send("CreateShow", { ...showTerms, showId: 8, prices: prices(1_200) });
@@ -62,7 +61,9 @@ test("the window exchanges tickets that were paid in cash for cash", () => {
   host.send("SellHold", { holdId, guestName: "Ada" }, clerk);
   expect(exchange(host, [1, 2], [0, 1], 8, clerk)).toMatchObject({ paidAmount: 400 });
   expect(money(host, payee)).toBe(2_400);
+  // @before ticketing 3
   host.send("CancelShow", { showId: 8 });
+  // @before ticketing 3
   expect([money(host, payee), money(host, 2)]).toEqual([0, customerMoney]);
 });
 

@@ -217,7 +217,6 @@ test.each([
   expect(readHallText(text)).toMatchObject({ value: line });
 });
 
-// @before ticketing 9
 test.each([
   "A\t1\t2\t\t3\t4",
   "A\t\t\t1\t2\t \t\t3\t4\t\t",
@@ -226,10 +225,10 @@ test.each([
   "A: 1,2,,3,4",
 ])("the empty cell between the seats of %j is an aisle since version 5", (row) => {
   expect(readHallText(`Stalls\n${row}`)).toEqual(readHallText("Stalls\nA: 1-2 | 3-4"));
+  // @before ticketing 5
   expect(readHallText(`Stalls\n${row}`, 4)).toEqual(readHallText("Stalls\nA: 1-4"));
 });
 
-// @before ticketing 9
 test.each([
   "Total\t2\t4",
   "SUMME: 12 14",
@@ -240,6 +239,7 @@ test.each([
   "Grand total, 240 places",
 ])("a spreadsheet's line %j makes no seats since version 6", (line) => {
   expect(readHallText(`Stalls\nA\t1\t2\n${line}`)).toMatchObject({ value: 3 });
+  // @before ticketing 6
   expect(readHallText(`Stalls\nA\t1\t2\n${line}`, 5)).toBeInstanceOf(Array);
 });
 
@@ -247,7 +247,6 @@ test("names that only begin like a total stay rows and areas", () => {
   expect(readHallText("Seats\nSummit, Σ: 1-2\nSummer terrace, 80 places")).toHaveLength(2);
 });
 
-// @before ticketing 9
 test.each([
   "A\t10\t11\t12A\t14\t15",
   "A\t12 A\t14",
@@ -260,32 +259,33 @@ test.each([
   "A: 12 bis 14 15",
 ])("the seat with letters in %j begins no range since version 9", (row) => {
   expect(readHallText(`Stalls\n${row}`)).toMatchObject({ value: 2 });
+  // @before ticketing 9
   expect(readHallText(`Stalls\n${row}`, 8)).toBeInstanceOf(Array);
 });
 
-// @before ticketing 9
 test.each(["A\t11\t12\t13C\t14H", "A: 9W 7c", "A y B: 1-4", "B;1;2;3\nC: 1-4"])(
   "%j, which made other seats or rows than it means, is rejected since version 9",
   (row) => {
     expect(readHallText(`Stalls\nZ: 1-4\n${row}`)).toMatchObject({ value: 3 });
+    // @before ticketing 9
     expect(readHallText(`Stalls\nZ: 1-4\n${row}`, 8)).toBeInstanceOf(Array);
   },
 );
 
-// @before ticketing 9
 test.each(["Filas A a C", "Filas A a B, C", "A al C", "A..C"])(
   "%s are three rows since version 9",
   (rows) => {
     expect(readHallText(`Patio\n${rows}: 1 a 10`)).toEqual(readHallText("Patio\nA-C: 1-10"));
+    // @before ticketing 9
     expect(readHallText(`Patio\n${rows}: 1 a 10`, 8)).not.toEqual(readHallText("Patio\nA-C: 1-10"));
   },
 );
 
-// @before ticketing 9
 test.each(["A;1;2;3;;4", "A 1-20", "A,1,2,3"])(
   "the row %j is blamed, not its section, since version 9",
   (row) => {
     expect(readHallText(`Stalls\n${row}`)).toMatchObject({ value: 2 });
+    // @before ticketing 9
     expect(readHallText(`Stalls\n${row}`, 8)).toMatchObject({ value: 1 });
   },
 );

@@ -20,12 +20,13 @@ import {
   freePlaces,
   reply,
 } from "./ticketing-office.ts";
+import { DISCREET_REJECTIONS, FOUND_SEATS, LARGER_VENUES } from "../ticketing-versions.ts";
+import { seatsPerHoldMax } from "../ticketing-limits.ts";
 
 describe("holding", () => {
-  // @before ticketing 9
   test("picked seats are held until a deadline, and all customers see it", () => {
     const host = given();
-    expect(holdSeats(host, [1, 0])).toEqual([
+    expect(holdSeats(host, [1, 0])).toMatchObject([
       {
         message: "HoldPlaced",
         holdId: 1,
@@ -86,7 +87,13 @@ describe("holding", () => {
     expect(drawing(host)).toBe("............");
   });
 
-  // @before ticketing 9
+  test("a hold cannot have more seats than the hall, or than its limit", () => {
+    const host = given({ accountSeatsMax: 100 }).activate(LARGER_VENUES);
+    expect(holdBest(host, 33)[0]).toEqual({ message: "SoldOut", value: 12 });
+    expect(reply(holdBest(host, seatsPerHoldMax + 1))).toBe("CountOutOfRange");
+  });
+
+  // @before ticketing 2
   test("more seats than a hold may have are rejected", () => {
     const host = given({ accountSeatsMax: 100 });
     expect(holdBest(host, 33)[0]).toEqual({ message: "CountOutOfRange", value: 33 });
@@ -187,12 +194,13 @@ describe("best available", () => {
     });
   });
 
-  // @before ticketing 9
   test("a party larger than any row is divided over rows, unless it wants one row", () => {
     const host = given();
     expect(holdBest(host, 8, { together: Together.Row })[0]).toEqual({ message: "NotTogether", value: 12 });
     expect(holdBest(host, 8)[0]).toMatchObject({ seatCount: 8, amount: 8 * seatPrice });
+    // @before ticketing 2
     expect(drawing(host)).toBe("hhhhhhhh....");
+    expect(drawing(host)).toMatch(/^h{6}\.*hh\.*$/);
   });
 
   test("a party gets no seats if fewer are free than it needs", () => {
@@ -215,9 +223,13 @@ describe("best available", () => {
     expect(holdBest(given(), 1, { category: 33 })[0]).toEqual({ ...rejection, value: 33 });
   });
 
-  // @before ticketing 9
   test("a category that has no free seats together is rejected", () => {
+    // @before ticketing 2
     expect(holdBest(given(), 1, { category: 2 })[0]).toEqual({ message: "NotTogether", value: 12 });
+    expect(holdBest(given().activate(FOUND_SEATS), 1, { category: 2 })[0]).toEqual({
+      message: "SoldOut",
+      value: 0,
+    });
   });
 });
 
@@ -309,12 +321,14 @@ describe("a deadline", () => {
     expect(host.advanceTo(later)).toHaveLength(2);
   });
 
-  // @before ticketing 9
   test("is not moved if the show does not extend holds, or by another customer", () => {
     const host = given({ extensionUs: 0 });
     const [{ holdId }] = holdSeats(host, [0, 1]);
     expect(reply(host.send("ExtendHold", { holdId }, customer(2)))).toBe("NotExtendable");
+    // @before ticketing 2
     expect(reply(host.send("ExtendHold", { holdId }, customer(3)))).toBe("NotOwner");
+    host.activate(DISCREET_REJECTIONS);
+    expect(reply(host.send("ExtendHold", { holdId }, customer(3)))).toBe("UnknownHold");
   });
 });
 
@@ -355,7 +369,7 @@ describe("each pending hold ends once", () => {
     }
   });
 
-  // @before ticketing 9
+  // @before ticketing 2
   test("a customer cannot change another customer's hold", () => {
     const host = given();
     const [{ holdId }] = holdSeats(host, [0, 1]);

@@ -134,18 +134,21 @@ test("a recall takes back the transfer of the chosen order, and can be undone", 
   expect(venue.facts).toMatchObject({ dueAmount: 0, differenceCount: 1 });
 });
 
-// @before ticketing 9
-test("an order with an open invoice, an unknown order and version 6 take no such transfer", () => {
-  const [venue, earlier] = [new Venue(7), new Venue(6)];
+test("an order with an open invoice and an unknown order take no such transfer", () => {
+  const venue = new Venue(7);
   const answers = [
     venue.pay(1, PRICE, venue.reserve()),
     venue.assign(1, PRICE, { ...venue.sale, orderId: 99 }),
-    earlier.pay(1, PRICE),
   ];
-  expect(answers.map(({ message }) => message)).toEqual(["PaymentWayUnfit", "UnknownOrder", "Unsupported"]);
-  for (const each of [venue, earlier]) {
-    expect(each.facts).toMatchObject({ books: [0, 0, 0], differenceCount: 1 });
-  }
+  expect(answers.map(({ message }) => message)).toEqual(["PaymentWayUnfit", "UnknownOrder"]);
+  expect(venue.facts).toMatchObject({ books: [0, 0, 0], differenceCount: 1 });
+});
+
+// @before ticketing 7
+test("version 6 takes no such transfer", () => {
+  const venue = new Venue(6);
+  expect(venue.pay(1, PRICE).message).toBe("Unsupported");
+  expect(venue.facts).toMatchObject({ books: [0, 0, 0], differenceCount: 1 });
 });
 
 test("a refund from the drawer takes the show's cash below 0", () => {

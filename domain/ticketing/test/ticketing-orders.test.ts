@@ -164,7 +164,6 @@ test("the refund of a cancelled show names that show, and goes to the order that
   ]);
 });
 
-// @before ticketing 9
 test.each([
   ["a reservation", PaymentWay.Cash],
   ["a card payment", PaymentWay.Terminal],
@@ -179,6 +178,7 @@ test.each([
   } else request(host, [holdId]);
   const pay = (amount: number): Message[] => host.send("PayOrder", { orderId: 1, way, amount }, clerk);
   expect(order(host, 1)).toMatchObject({ dueAmount: 2 * seatPrice, holds: [{ holdId }] });
+  // @before ticketing 5
   expect(reply(pay(seatPrice))).toBe("PriceChanged");
   expect(pay(2 * seatPrice).find(({ message }) => message === "ReceiptIssued")).toMatchObject({
     way,

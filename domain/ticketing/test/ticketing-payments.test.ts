@@ -9,6 +9,7 @@ import {
   payee,
 } from "./ticketing-host.ts";
 import { drawing, drawn, holdDurationUs, holdSeats, reply, showTerms } from "./ticketing-office.ts";
+import { REFUND_METHODS } from "../ticketing-versions.ts";
 
 const money = (host: BoxOfficeHost, accountId: number): number => host.ledger.freeOf(accountId, 1);
 
@@ -70,7 +71,21 @@ test("a payment that arrives after the seats are gone is returned in full", () =
   expect([money(host, payee), drawing(host)]).toEqual([0, "hh...."]);
 });
 
-// @before ticketing 9
+test("the money for a ticket that was paid by card and resold goes back to the card", () => {
+  const host = asked().activate(REFUND_METHODS);
+  report(host, PaymentOutcome.Captured);
+  host.send("OfferTicket", { ticketId: 1, price: 800 }, customer(2));
+  host.send("BuyOffer", { ticketId: 1, accountId: 3, price: 800 }, customer(3));
+  host.send("ReturnTickets", { tickets: [{ ticketId: 1 }] });
+  expect([2, 3, payee].map((accountId) => money(host, accountId))).toEqual([
+    customerMoney,
+    customerMoney,
+    1_000,
+  ]);
+  expect(refunds(host)).toMatchObject([{ amount: 800 }, { amount: 200 }]);
+});
+
+// @before ticketing 3
 test("a ticket that was paid by card and resold is refunded to accounts, not to the card", () => {
   const host = asked();
   report(host, PaymentOutcome.Captured);
@@ -81,7 +96,20 @@ test("a ticket that was paid by card and resold is refunded to accounts, not to 
   expect([accounts, refunds(host)]).toEqual([[customerMoney + 1_000, customerMoney, 1_000], []]);
 });
 
-// @before ticketing 9
+test("a ticket that was exchanged for another show is refunded to the card, even if the first show has left memory", () => {
+  const host = asked().activate(REFUND_METHODS);
+  report(host, PaymentOutcome.Captured);
+  const prices = [1, 2].map((category) => ({ category, price: 1_000 }));
+  host.send("CreateShow", { ...showTerms, showId: 8, prices });
+  const tickets = [{ ticketId: 1 }];
+  host.send("ExchangeTickets", { showId: 8, tickets, seats: [{ seat: 0 }] }, customer(2));
+  host.send("ChangeSale", { showId: 7, sale: SaleSwitch.Close });
+  host.advanceTo(host.now + 31 * 86_400_000_000);
+  expect(host.send("ReturnTickets", { tickets })[0]).toMatchObject({ message: "RefundMade", amount: 1_000 });
+  expect([money(host, 2), refunds(host)]).toMatchObject([customerMoney, [{ paymentId: 1, amount: 1_000 }]]);
+});
+
+// @before ticketing 3
 test("a ticket that was exchanged for another show is refunded to the account, even if the first show has left memory", () => {
   const host = asked();
   report(host, PaymentOutcome.Captured);
@@ -124,7 +152,7 @@ test("a payment that arrives after the show has left memory is returned", () => 
   expect(refunds(host)).toMatchObject([{ amount: 2_000, reference: "charge 1" }]);
 });
 
-// @before ticketing 9
+// @before ticketing 3
 test("a payment for a hold that has changed in the meantime is returned", () => {
   const host = asked();
   host.send("ExchangeHold", { holdId: 1, seats: [{ seat: 0 }] }, customer(2));

@@ -209,7 +209,6 @@ test("holders of a ticket that changed hands between accounts recover what each 
   expect(balances).toEqual([customerMoney, customerMoney - 1_000, 1_000, 0]);
 });
 
-// @before ticketing 9
 test("guests of a cancelled show that paid at the window come for their money, once and with the fee", () => {
   const host = opened({ feeAmount: 50 });
   const [{ holdId }] = holdSeats(host, [0, 1], payee, clerk);
@@ -218,6 +217,7 @@ test("guests of a cancelled show that paid at the window come for their money, o
   host.send("CancelShow", { showId: 7 });
   expect([money(host, payee), money(host, 2)]).toEqual([2_100, customerMoney]);
   expect(host.send("ShowReport", { showId: 7 })[0]).toMatchObject({
+    // @before ticketing 9
     paidAmount: 0,
     refundedCount: 2,
     owedCount: 2,

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { Role } from "../../contract/context.ts";
 import { type BoxOfficeHost, customer, operator, payee } from "./ticketing-host.ts";
 import { buy, drawing, drawn, holdPlaces, holdSeats } from "./ticketing-office.ts";
+import { MATCHING_REPORTS } from "../ticketing-versions.ts";
 
 const dayUs = 86_400_000_000;
 const month = { assetId: 1, fromUs: 0, toUs: 30 * dayUs };
@@ -11,7 +12,6 @@ function repeat(host: BoxOfficeHost, dates: [showId: number, day: number][], fie
   return host.send("RepeatShow", { showId: 7, dates: given, ...fields })[0];
 }
 
-// @before ticketing 9
 test("a season is announced in one step: same hall, prices, terms and kept seats", () => {
   const host = drawn(["........"], { startsAt: 5 * dayUs, saleEndsAt: 4 * dayUs, taxPpm: 70_000 });
   const later = [
@@ -28,7 +28,7 @@ test("a season is announced in one step: same hall, prices, terms and kept seats
   const [second] = host.send("Show", { showId: 9 });
   expect(second).toMatchObject({ saleEndsAt: 6 * dayUs, taxPpm: 70_000, freeCount: 11, accountSeatsMax: 8 });
   expect(host.send("SeatMap", { showSectionId: 9_001 })[0]).toMatchObject({ freeCount: 6 });
-  host.now = 3 * dayUs;
+  host.now = 4.5 * dayUs;
   expect(host.send("Show", { showId: 9 })[0]).toMatchObject({ prices: later });
 });
 
@@ -42,23 +42,29 @@ test("a season with an invalid date is rejected as a whole", () => {
   expect(repeat(host, [])).toEqual({ message: "CountOutOfRange", value: 0 });
 });
 
-// @before ticketing 9
-test("the takings of a month equal the amounts that the accounts received for its shows", () => {
-  const terms = { startsAt: 5 * dayUs, taxPpm: 70_000, feeAmount: 100, feeAccountId: 3 };
-  const host = drawn(["........"], terms);
-  repeat(host, [[8, 6], [9, 40]]); // prettier-ignore
-  const before = host.ledger.freeOf(3, 1);
-  buy(host, holdSeats(host, [0, 1, 2])[0].holdId);
-  buy(host, holdPlaces(host, 2)[0].holdId);
-  host.send("ReturnTickets", { tickets: [{ ticketId: 1 }] });
-  const money = { paidAmount: 2_800, taxAmount: 2 * 65 + 2 * 26, feeAmount: 400 };
-  expect(host.send("ShowReport", { showId: 7 })[0]).toMatchObject(money);
-  expect(host.send("Takings", month)[0]).toMatchObject({
-    showCount: 2,
-    organisers: [{ organiserAccountId: payee, showCount: 2, ticketCount: 4, refundedCount: 1, ...money }],
-  });
-  expect([host.ledger.freeOf(payee, 1), host.ledger.freeOf(3, 1) - before]).toEqual([2_800, 500]); // The booking fee of a returned ticket stays.
-});
+test.each([
+  // @before ticketing 9
+  [2, 400],
+  [MATCHING_REPORTS, 500],
+])(
+  "the takings of a month equal the amounts that the accounts received for its shows (case %#)",
+  (version, feeAmount) => {
+    const terms = { startsAt: 5 * dayUs, taxPpm: 70_000, feeAmount: 100, feeAccountId: 3 };
+    const host = drawn(["........"], terms, version);
+    repeat(host, [[8, 6], [9, 40]]); // prettier-ignore
+    const before = host.ledger.freeOf(3, 1);
+    buy(host, holdSeats(host, [0, 1, 2])[0].holdId);
+    buy(host, holdPlaces(host, 2)[0].holdId);
+    host.send("ReturnTickets", { tickets: [{ ticketId: 1 }] });
+    const money = { paidAmount: 2_800, taxAmount: 2 * 65 + 2 * 26, feeAmount };
+    expect(host.send("ShowReport", { showId: 7 })[0]).toMatchObject(money);
+    expect(host.send("Takings", month)[0]).toMatchObject({
+      showCount: 2,
+      organisers: [{ organiserAccountId: payee, showCount: 2, ticketCount: 4, refundedCount: 1, ...money }],
+    });
+    expect([host.ledger.freeOf(payee, 1), host.ledger.freeOf(3, 1) - before]).toEqual([2_800, 500]); // The booking fee of a returned ticket stays.
+  },
+);
 
 test("organisers see the takings of their own shows, until the middle of the next month", () => {
   const host = drawn(["........"], { startsAt: dayUs, organiserAccountId: 3, commissionPpm: 100_000 });

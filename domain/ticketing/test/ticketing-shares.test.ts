@@ -36,11 +36,10 @@ test("an account cannot take all holds", () => {
   expect(holds(3)).toBe(true);
 });
 
-// @before ticketing 9
 test("an organiser cannot take all halls, and an operator gets the last ones", () => {
   const host = officeWith({ chartsMax: 96 });
   const builds = (chartId: number, caller?: ReturnType<typeof customer>): boolean =>
-    reply(host.send("BuildChart", { chartId, name: "Studio", plan: "Stalls\nA: 1-8" }, caller)) ===
+    reply(host.send("BuildChart", { chartId, name: `Studio ${chartId}`, plan: "Stalls\nA: 1-8" }, caller)) ===
     "ChartChanged";
   expect(timesOf((nth) => builds(100 + nth, organiser(2)))).toBe(80);
   expect(builds(200, organiser(3))).toBe(true);

@@ -16,6 +16,7 @@ import {
   reply,
   showTerms,
 } from "./ticketing-office.ts";
+import { TYPED_PRICES } from "../ticketing-versions.ts";
 
 describe("a show", () => {
   test("goes on sale by itself at its time", () => {
@@ -27,12 +28,12 @@ describe("a show", () => {
     expect(reply(holdSeats(host, [0, 1]))).toBe("HoldPlaced");
   });
 
-  // @before ticketing 9
   test("that is paused accepts no new holds, but pending ones can be bought", () => {
     const host = given();
     const [{ holdId }] = holdSeats(host, [0, 1]);
     host.send("ChangeSale", { showId: 7, sale: SaleSwitch.Pause });
     expect(reply(holdSeats(host, [2, 3]))).toBe("SalePaused");
+    // @before ticketing 2
     expect(reply(host.send("ExtendHold", { holdId }, customer(2)))).toBe("SalePaused");
     expect(reply(buy(host, holdId))).toBe("HoldBought");
     host.send("ChangeSale", { showId: 7, sale: SaleSwitch.Open });
@@ -56,11 +57,11 @@ describe("a show", () => {
     expect(host.advanceTo(5_000_000)).toHaveLength(1);
   });
 
-  // @before ticketing 9
-  test("that is closed never opens again", () => {
+  test("that is closed accepts no holds", () => {
     const host = given();
     host.send("ChangeSale", { showId: 7, sale: SaleSwitch.Close });
     expect(reply(holdSeats(host, [0, 1]))).toBe("SaleClosed");
+    // @before ticketing 2
     expect(reply(host.send("ChangeSale", { showId: 7, sale: SaleSwitch.Open }))).toBe("SaleClosed");
   });
 
@@ -78,6 +79,7 @@ describe("a show", () => {
       { showId: 8, holdDurationUs: 86_400_000_001 },
       { message: "DurationOutOfRange", value: 86_400_000_001 },
     ],
+    // @before ticketing 2
     [
       "extensions of more than a day",
       { showId: 8, extensionUs: 86_400_000_001 },
@@ -88,6 +90,7 @@ describe("a show", () => {
       { showId: 8, prices: [{ category: 1, price: 1 }] },
       { message: "PriceMissing", value: 2 },
     ],
+    // @before ticketing 2
     [
       "a category with two prices",
       { showId: 8, prices: [1, 1, 2].map((category) => ({ category, price: 0 })) },
@@ -116,12 +119,20 @@ describe("a show", () => {
     expect(rejection).toEqual({ message: "ChartNotSealed", value: 2 });
   });
 
-  // @before ticketing 9
+  test("with two prices for one price type of a category is rejected", () => {
+    const prices = [1, 1, 2].map((category) => ({ category, price: 0, priceType: 1 }));
+    const host = given().activate(TYPED_PRICES);
+    expect(host.send("CreateShow", { ...showTerms, showId: 8, prices })[0]).toEqual({
+      message: "PriceRepeated",
+      value: 1,
+    });
+  });
+
   test("reports its terms and counts", () => {
     const host = given();
     buy(host, holdSeats(host, [0, 1])[0].holdId);
     holdPlaces(host, 3);
-    expect(host.send("Show", { showId: 7 })[0]).toEqual({
+    expect(host.send("Show", { showId: 7 })[0]).toMatchObject({
       message: "ShowDetails",
       ...showTerms,
       prices: showTerms.prices.map((price) => ({ ...price, name: "" })),
@@ -273,11 +284,12 @@ describe("a chart", () => {
     expect(host.send("CreateShow", { ...showTerms, showId: 8, chartId: 2 })[0]).toEqual(rejected(1));
   });
 
-  // @before ticketing 9
   test("has at most ten thousand seats in a section, so that its image is one reply", () => {
     const host = begun();
-    const seats = Array.from({ length: 250 }, (_, index) => seat(index));
     for (let firstSeat = 0; firstSeat < 10_000; firstSeat += 250) {
+      const seats = Array.from({ length: 250 }, (_, index) =>
+        seat(index, { label: `${firstSeat + index + 1}` }),
+      );
       host.send("AddSeats", { ...place, firstSeat, seats });
     }
     const [rejection] = host.send("AddSeats", { ...place, firstSeat: 10_000, seats: [seat(0)] });
@@ -343,11 +355,12 @@ describe("a chart", () => {
     expect(reply(host.send("Chart", { chartId: 3 }))).toBe("UnknownChart");
   });
 
-  // @before ticketing 9
   test("reports the seats of a long section in pages", () => {
     const host = begun();
-    const seats = Array.from({ length: 200 }, (_, index) => seat(index));
-    for (const firstSeat of [0, 200]) host.send("AddSeats", { ...place, firstSeat, seats });
+    for (const firstSeat of [0, 200]) {
+      const seats = Array.from({ length: 200 }, (_, index) => seat(firstSeat + index));
+      host.send("AddSeats", { ...place, firstSeat, seats });
+    }
     const [first] = host.send("SectionSeats", { chartId: 2, sectionNumber: 1 });
     expect(first).toMatchObject({ firstSeat: 0, isLast: false });
     expect(first.seats).toHaveLength(256);

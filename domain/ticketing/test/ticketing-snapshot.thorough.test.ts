@@ -107,7 +107,7 @@ test("a snapshot has the whole state: after loading, it is written again without
   ]);
 });
 
-test("a snapshot of version 2 has the whole state, too", () => {
+test("a snapshot has the whole state since version 2, too", () => {
   const { ticketing, ledger } = busySince2();
   const state = recordState(ticketing);
   const restored = loadState(new Ticketing(ledger, limits), state);

@@ -45,12 +45,13 @@ describe("the office", () => {
     expect(reply(holdSeats(host, [1], 2, own))).toBe("LeavesSingleSeat");
   });
 
-  // @before ticketing 9
   test("sells without a customer's limits with the account that the show pays, also if it owns that account", () => {
     const owner: Caller = { principalId: payee, roles: Role.Clerk };
     const hold = (version: number): string =>
       reply(holdSeats(drawn(["........"], { accountSeatsMax: 2 }, version), [0, 1, 2], payee, owner));
-    expect([hold(2), hold(3)]).toEqual(["AccountLimit", "HoldPlaced"]);
+    // @before ticketing 3
+    expect(hold(2)).toBe("AccountLimit");
+    expect(hold(3)).toBe("HoldPlaced");
   });
 
   test("refunds tickets, which ushers and other customers cannot", () => {

@@ -3,6 +3,7 @@ import { access } from "@lockstep/host/features";
 import { expect, test } from "vitest";
 import { trading } from "../../feature.ts";
 import { ALICE, buy, inExchange, MARKET, operator } from "./extended-exchange.ts";
+import { IDEMPOTENCY_RATE } from "@lockstep/domain/access/access-versions";
 
 const ORDER_COUNT = 1_000;
 const counter = defineExtension(trading, {
@@ -37,7 +38,8 @@ function countedIn(version: number): string {
   return JSON.stringify(outcome);
 }
 
-test("a handler reads a list of more than 1 MiB from version 8 of access on, and fails in older logs", () => {
-  expect(countedIn(8)).toContain(`"count":${ORDER_COUNT}`);
+test("a handler reads a list of more than 1 MiB since version 8", () => {
+  expect(countedIn(IDEMPOTENCY_RATE)).toContain(`"count":${ORDER_COUNT}`);
+  // @before access 8
   expect(countedIn(7)).toContain("CounterFailed");
 });

@@ -37,6 +37,7 @@ export class Deployment {
   /** Newest first. The log begins after the last one. */
   private images: SnapshotImage[] = [];
   private answers: NodeAnswers | undefined;
+  private sessionId = 0;
   private correlationId = 0;
 
   /** Replaces the running build, unless the new one is refused. @throws the refusal */
@@ -83,7 +84,13 @@ export class Deployment {
       replyRingBytes: 4_096,
       flags: 0,
     };
-    if (this.batches.length === 0) this.system(encodeOpenSession(session));
+    if (this.batches.length > 0) return;
+    for (const served of machine.services.all.filter((each) => each.hasRetired(each.version))) {
+      const { service, version: from, supported } = served;
+      this.system(encodeVersionStep({ schemaId: service.schemaId, from, version: supported.oldestVersion! }));
+    }
+    this.system(encodeOpenSession(session));
+    this.sessionId = machine.appliedPosition;
   }
 
   async stop(): Promise<void> {
@@ -112,7 +119,12 @@ export class Deployment {
     const acknowledged = this.correlationId++;
     this.apply(
       this.maker.make([
-        { sessionId: 1, first: this.correlationId, acknowledged, commands: [{ message, ...caller }] },
+        {
+          sessionId: this.sessionId,
+          first: this.correlationId,
+          acknowledged,
+          commands: [{ message, ...caller }],
+        },
       ]),
     );
   }

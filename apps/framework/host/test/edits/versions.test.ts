@@ -144,6 +144,7 @@ test("all edits since a release are one draft, and one that is undone leaves no 
   expect(readFileSync(path, "utf8")).toBe(text);
 });
 
+// @before accounts 7
 test("migrations that release 6 has numbered keep their contract, and show handlers the rows as they are", () => {
   const project = newProject();
   const desk = (isMigrated: boolean) =>

@@ -10,6 +10,7 @@ describe.each([
 ] as const)("a session %s", (_, first, second) => {
   const exchange = fixExchange(3);
 
+  // @before access 4
   test("that is logged on while version 4 is activated loses and repeats no fill", async () => {
     const { cluster, run } = exchange;
     const submit = vi.spyOn(cluster, "submit");

@@ -25,6 +25,7 @@ test("a request is numbered by its MsgSeqNum, and acknowledges those that the lo
   expect(new RequestIdentities("A/B", log).of(repeated(9))).toEqual({ sequence });
 });
 
+// @before access 4
 test("a session from before version 4 keeps its idempotency keys", () => {
   const identities = new RequestIdentities("A/B", { ...log, series: 0 });
   expect(identities.of(repeated(9))).toEqual({ idempotencyKey: `fix/A/B/9/${NOW_MS}` });
