@@ -43,7 +43,7 @@ export async function startExchangeInMemory(
   const protocols = allProtocolsOf(application);
   const run = new MachineRun({ ...application, activeVersion }, new Vocabulary(protocols));
   const cluster = new MemoryCluster(...protocols.map(({ contract }) => serviceOn(run, contract.schemaId)));
-  cluster.statusChanges = { hasClientSessions: activeVersion >= 4 };
+  cluster.statusChanges = { hasClientSessions: run.machine.hasShares };
   const keys = new TableOfKeys();
   for (const { keyId, secret, principalId } of [ALICE, BOB]) {
     keys.add(keyId, secret, principalId, Role.Trader);

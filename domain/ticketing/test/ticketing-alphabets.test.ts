@@ -60,7 +60,7 @@ function checked(rowName: string, version?: number): [number, string | undefined
   return [view.getUint16(6, true), codec.validate(view, 0, bytes.length)];
 }
 
-test("only names with other letters than ASCII need version 3", () => {
+test("only names with other letters than ASCII raise the version of a message", () => {
   expect(checked("A")).toEqual([0, undefined]);
   expect(checked("É")).toEqual([3, undefined]);
   expect(checked("É", 2)).toEqual([2, expect.stringMatching(/rowName is not printable ASCII/)]);

@@ -10,6 +10,7 @@ import { BatchMaker, CLUSTER_ID } from "@lockstep/test-kit/drawing/batch-maker";
 import { expect, test } from "vitest";
 import { trading } from "../../feature.ts";
 import { rules } from "../share-market.ts";
+import { IDEMPOTENCY_RATE } from "@lockstep/domain/access/access-versions";
 
 const module = import.meta.url;
 const counter = defineExtension(trading, {
@@ -40,22 +41,13 @@ function afterQuote(versionMax: number): StateMachine {
   const caller = { principalId: 1, roles: Role.Operator };
   const system = (message: Uint8Array): unknown =>
     machine.apply(maker.make([{ sessionId: 0, first: 1, commands: [{ message }] }]));
-  let first = 1;
+  let [sessionId, first] = [0, 1];
   const send = (name: string, json: object): void => {
     application.protocols.flatMap((each) => each.named(name) ?? [])[0]!.fromJson(json, buffer);
     machine.apply(
-      maker.make([{ sessionId: 1, first: first++, commands: [{ message: buffer.copy(), ...caller }] }]),
+      maker.make([{ sessionId, first: first++, commands: [{ message: buffer.copy(), ...caller }] }]),
     );
   };
-  system(
-    encodeOpenSession({
-      ...caller,
-      nonce: new Uint8Array(16),
-      timeoutMs: 1_000,
-      replyRingBytes: 4_096,
-      flags: 0,
-    }),
-  );
   for (const { service, version: from, supported } of machine.services.all) {
     system(
       encodeVersionStep({
@@ -65,6 +57,16 @@ function afterQuote(versionMax: number): StateMachine {
       }),
     );
   }
+  system(
+    encodeOpenSession({
+      ...caller,
+      nonce: new Uint8Array(16),
+      timeoutMs: 1_000,
+      replyRingBytes: 4_096,
+      flags: 0,
+    }),
+  );
+  sessionId = machine.appliedPosition;
   send("OpenAccount", { ownerPrincipalId: 1 });
   for (const assetId of [1, 2]) {
     send("CreateAsset", { code: `A${assetId}`, decimals: 0 });
@@ -83,8 +85,9 @@ function afterQuote(versionMax: number): StateMachine {
 }
 
 test.each([
+  // @before access 8
   { versionMax: 7, noted: [] },
-  { versionMax: 8, noted: ["order-counter.orders"] },
+  { versionMax: IDEMPOTENCY_RATE, noted: ["order-counter.orders"] },
 ])(
   "in version $versionMax, what a hook writes within a quote is in the digest, and in the note as $noted",
   ({ versionMax, noted }) => {

@@ -38,7 +38,7 @@ function countedIn(version: number): string {
   return JSON.stringify(outcome);
 }
 
-test("a handler reads a list of more than 1 MiB since version 8", () => {
+test("a handler reads a list of more than 1 MiB", () => {
   expect(countedIn(IDEMPOTENCY_RATE)).toContain(`"count":${ORDER_COUNT}`);
   // @before access 8
   expect(countedIn(7)).toContain("CounterFailed");
