@@ -15,6 +15,8 @@ export const WIDER_STATE = 2;
 export const RESTING_BANDS = 2;
 /** Closed orders with client order ids are remembered for a time, not only up to a number. */
 export const REMEMBERED_BY_TIME = 2;
+/** Orders can be linked, trail the price, and reuse the client order id of a closed one. */
+export const ORDER_LISTS = 2;
 /** The book publishes checksums. */
 export const BOOK_CHECKSUMS = 2;
 /** An account may open only a limited number of price ranges. */

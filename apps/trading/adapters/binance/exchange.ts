@@ -13,6 +13,7 @@ import { ClientOrderIds } from "./orders/client-order-ids.ts";
 import { BinanceError } from "./requests/binance-error.ts";
 import { RecentValues } from "@lockstep/trading/adapters/recent-values";
 import { Usage } from "./requests/usage.ts";
+import { ORDER_LISTS } from "@lockstep/domain/exchange/exchange-versions";
 
 type Queries = LockstepApi["queries"];
 type Commands = LockstepApi["commands"];
@@ -66,7 +67,8 @@ export class Exchange {
   /** The first account of each principal, which never changes. */
   readonly #accounts = new Map<number, number>();
 
-  #isVersion2 = false;
+  // @before exchange 2
+  #hasLists = false;
 
   constructor(cluster: GatewayCluster, source: MarketSource, nowMs: () => number) {
     this.cluster = cluster;
@@ -156,18 +158,17 @@ export class Exchange {
     return market;
   }
 
-  /**
-   * True if the log has activated version 2 of the exchange, which added order lists. Version 1 rejects its queries.
-   */
-  async isVersion2(): Promise<boolean> {
-    if (this.#isVersion2) return true;
+  /** Returns 2 if the log has activated that version of the exchange or a later one, and else 1, which rejects its queries. */
+  // @before exchange 2
+  async probeVersion(): Promise<number> {
+    if (this.#hasLists) return ORDER_LISTS;
     try {
       await this.query(TRADER, "exchange.check-order", NO_ORDER);
     } catch (error) {
       if (!(error instanceof RejectedError)) throw error;
-      this.#isVersion2 = error.code !== "UNSUPPORTED";
+      this.#hasLists = error.code !== "UNSUPPORTED";
     }
-    return this.#isVersion2;
+    return this.#hasLists ? ORDER_LISTS : 1;
   }
 
   /** Returns the account that a key trades with: the first one that it may use. */

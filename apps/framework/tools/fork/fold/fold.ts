@@ -106,7 +106,7 @@ const isOwn = (path: string, { folder }: FoldedService): boolean =>
   isInside(path, folder) && !isInside(path, `${folder}/fork`);
 
 const isAround = (path: string, { described = [] }: FoldedService): boolean =>
-  described.some((folder) => isInside(path, folder));
+  described.some((folder) => isInside(path, folder)) && !path.includes("/extensions/");
 
 /** Deletes the constants of a service, and declares its oldest version, so that it refuses older data. */
 function retire({ name, versions, contract, oldest }: FoldedService, tree: SourceTree): void {
@@ -137,6 +137,8 @@ function deleteOldComments(service: FoldedService, tree: SourceTree, before: Sou
     const isOfService = isOwn(path, service);
     if (!isOfService && !(isAround(path, service) && !DECLARATION.test(text))) continue;
     tree.set(path, withoutOldComments(tree.parse(path), service.oldest, gone));
-    if (isOfService) tree.set(path, withoutOldStrings(tree.parse(path), service.oldest));
+    if (isOfService || path.includes("/test/")) {
+      tree.set(path, withoutOldStrings(tree.parse(path), service.oldest));
+    }
   }
 }

@@ -12,6 +12,7 @@ import { orderLimitsOf, type RateLimit, weightLimitOf } from "../requests/usage.
 import { BinanceError } from "../requests/binance-error.ts";
 import { isListed } from "./symbols.ts";
 import { statusOf, wantedSymbols } from "./wanted-symbols.ts";
+import { ORDER_LISTS } from "@lockstep/domain/exchange/exchange-versions";
 
 /** Permission that each market requires, and each account has. */
 const PERMISSION = "SPOT";
@@ -32,7 +33,8 @@ export async function exchangeInfo(request: BinanceRequest): Promise<object> {
   const named = hasPermission ? await wantedSymbols(request) : [];
   const wanted = named.filter(([, market]) => isListed(market));
   if (wanted.length < named.length) throw new BinanceError(-1121, "Invalid symbol.");
-  const isVersion2 = await exchange.isVersion2();
+  // @before exchange 2
+  const version = await exchange.probeVersion();
   return {
     timezone: "UTC",
     serverTime: Math.floor(exchange.nowMs()),
@@ -43,9 +45,7 @@ export async function exchangeInfo(request: BinanceRequest): Promise<object> {
     ],
     exchangeFilters: [],
     symbols: await Promise.all(
-      wanted.map(([symbol, market]) =>
-        describeSymbol(exchange, symbol, market, isVersion2, showsPermissions),
-      ),
+      wanted.map(([symbol, market]) => describeSymbol(exchange, symbol, market, version, showsPermissions)),
     ),
   };
 }
@@ -59,10 +59,11 @@ async function describeSymbol(
   exchange: Exchange,
   symbol: string,
   market: Market,
-  isVersion2: boolean,
+  version: number,
   showsPermissions: boolean,
 ): Promise<object> {
   const { base, quote } = market;
+  const hasLists = version >= ORDER_LISTS;
   return {
     symbol,
     status: await statusOf(exchange, market),
@@ -75,17 +76,17 @@ async function describeSymbol(
     quoteCommissionPrecision: quote.decimals,
     orderTypes: ORDER_TYPE_NAMES,
     icebergAllowed: true,
-    ocoAllowed: isVersion2,
-    otoAllowed: isVersion2,
+    ocoAllowed: hasLists,
+    otoAllowed: hasLists,
     opoAllowed: false,
     quoteOrderQtyMarketAllowed: true,
-    allowTrailingStop: isVersion2,
+    allowTrailingStop: hasLists,
     cancelReplaceAllowed: true,
     amendAllowed: true,
     pegInstructionsAllowed: false,
     isSpotTradingAllowed: true,
     isMarginTradingAllowed: false,
-    filters: filtersOf(market, isVersion2),
+    filters: filtersOf(market, version),
     permissions: [PERMISSION],
     permissionSets: showsPermissions ? [[PERMISSION]] : [],
     defaultSelfTradePreventionMode: "EXPIRE_MAKER",
@@ -106,8 +107,9 @@ export async function myFilters({ exchange, parameters }: BinanceRequest): Promi
 }
 
 /** Formats a market's rules, with the names that refusals use. */
-function filtersOf(market: Market, isVersion2: boolean): readonly Filter[] {
+function filtersOf(market: Market, version: number): readonly Filter[] {
   const { quote } = market;
+  const hasLists = version >= ORDER_LISTS;
   const terms: exchange.CreateMarket = market.terms;
   const lots = {
     minQty: market.quantity(terms.minimumQuantityLots),
@@ -127,12 +129,12 @@ function filtersOf(market: Market, isVersion2: boolean): readonly Filter[] {
     {
       filterType: "NOTIONAL",
       minNotional: writeAmount(quote, terms.minimumNotional),
-      applyMinToMarket: isVersion2,
+      applyMinToMarket: hasLists,
       maxNotional: writeAmount(quote, terms.maximumNotional),
       applyMaxToMarket: true,
       avgPriceMins: 0,
     },
-    ...(isVersion2 ? [TRAILING_DELTA_FILTER] : []),
+    ...(hasLists ? [TRAILING_DELTA_FILTER] : []),
     ...(band === 0
       ? []
       : [

@@ -20,6 +20,7 @@ import {
   TIMES_IN_FORCE,
 } from "./order-form.ts";
 import { toBotOrderId } from "./order-ids.ts";
+import { ORDER_LISTS } from "@lockstep/domain/exchange/exchange-versions";
 
 /** Prices have 31 bits. */
 export const PRICE_TICKS_MAX: number = 2 ** 31 - 2;
@@ -134,8 +135,9 @@ export async function readNewOrder(
   if (id !== undefined) {
     exchange.clientOrderIds.nameOrder(terms, id, parameters.nameOf("newClientOrderId"));
     // A log of version 1 supports neither names nor this field, only numbers.
-    const isVersion2 = terms.clientOrderName !== undefined || (await exchange.isVersion2());
-    if (isVersion2) terms.reusesClientOrderId = true;
+    // @before exchange 2
+    const version = terms.clientOrderName === undefined ? await exchange.probeVersion() : ORDER_LISTS;
+    if (version >= ORDER_LISTS) terms.reusesClientOrderId = true;
   }
   const isPlain = kind.trigger === undefined && !kind.postOnly;
   const response = parameters.choice("newOrderRespType", RESPONSES) ?? (isPlain ? "FULL" : "ACK");

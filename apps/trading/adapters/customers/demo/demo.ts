@@ -42,6 +42,7 @@ export async function fill(data: DemoData): Promise<void> {
   ];
   for (const [name, fields] of commands) await send(data.channel, name, fields);
   // A cluster that begins without debts has version 1 of the extension, which lacks this field.
+  // @before accounts 6
   if ((await data.accounts.allDebts({})).template === "Rejected") return;
   await send(data.channel, "SetFundingMethod", { assetId: data.usd, hasPayoutProvider: true });
 }

@@ -24,6 +24,7 @@ import {
   useText,
 } from "../kit.tsx";
 import { useCustomerSearch } from "./customer-search.ts";
+import { SHARED_FACTS } from "../../service/versions.ts";
 
 const PAGE = { pageSize: 20 };
 const BLOCKS: Readonly<Partial<Record<string, string>>> = {
@@ -105,8 +106,10 @@ function Standing(customer: Customer): JSX.Element {
   const names = blocks.map(({ extension = "", reason }) => `${extension} ${reason}`.trim());
   const isHalted = names.includes("operator") || names.includes("unowned");
   // Version 1 lacks this query, blocks of its own and the closing of accounts.
-  const isVersion1 = useQuery("customers.unsent-withdrawals", { withdrawalId: "0" }).error !== undefined;
-  const isSuspended = isVersion1 ? customer.isSuspended : names.includes("customers suspended");
+  // @before customers 2
+  const version =
+    useQuery("customers.unsent-withdrawals", { withdrawalId: "0" }).error !== undefined ? 1 : SHARED_FACTS;
+  const isSuspended = version < SHARED_FACTS ? customer.isSuspended : names.includes("customers suspended");
   const levels = useQuery("customers.verification-levels", {}).data?.levels ?? [];
   const [level, setLevel] = useState(customer.level);
   const [levelNote, note] = [useText(), useText()];
@@ -130,7 +133,7 @@ function Standing(customer: Customer): JSX.Element {
       ),
     ),
     ...(name !== "" &&
-      !isVersion1 && {
+      version >= SHARED_FACTS && {
         [isClosed ? "Reopen account" : "Close account"]: () =>
           command("customers.close-customer", { accountId, isClosed: !isClosed, note: note.value }),
       }),
