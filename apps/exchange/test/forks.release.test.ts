@@ -46,18 +46,21 @@ describe("the trading fork", () => {
     const [cloning, rest] = splitBefore(page, "npm start");
     const [trying, changing] = splitBefore(rest, "npm run keep -- trading");
     await reader.follow(cloning);
-    // `npm start` has to install what is missing, and to compile the applications from scratch.
+    // `npm start` has to install what is missing, and to compile from scratch.
     await linkInstalled(path(""));
     if (TESTED !== undefined) {
-      copyCompiled(path("")); // CI's own build has compiled the framework from scratch.
-      await shell(
-        "rm -r $(ls -d apps/*/dist apps/*/*/dist apps/trading/adapters/*/dist loadtest/dist | grep -v apps/framework/host/)",
+      // CI's own build has checked the types of these sources.
+      const settings = readFileSync(path("tsconfig.base.json"), "utf8");
+      writeFileSync(
+        path("tsconfig.base.json"),
+        settings.replace('"compilerOptions": {', '$& "noCheck": true,'),
       );
     }
     for (const name of ["commander", "lockstep"]) rmSync(path(`node_modules/${name}`), { recursive: true });
     await reader.follow(trying.replace("npx autocannon", "$& --duration 1"));
     await expectWebUi();
     await reader.stop();
+    await shell("git checkout -q tsconfig.base.json");
     copyCompiled(path("")); // The start has compiled only the application.
     rmSync(path("apps/trading/dist"), { recursive: true }); // It must compile without the deleted layers.
     await reader.follow(changing);

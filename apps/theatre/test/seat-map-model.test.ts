@@ -158,8 +158,9 @@ function recordSeats(drawn: Drawn<SeatChoice>, holdsTimeOut: boolean): Operation
 /** Opens an office with a row of separated seats, so that no choice leaves a single one. */
 function openOffice(): BoxOfficeHost {
   const office = new BoxOfficeHost();
-  for (const owner of [4, 5])
-    {office.ledger.transfer(EXTERNAL_ACCOUNT, office.ledger.openAccount(owner), 1, 1_000);}
+  for (const owner of [4, 5]) {
+    office.ledger.transfer(EXTERNAL_ACCOUNT, office.ledger.openAccount(owner), 1, 1_000);
+  }
   const seats = Array.from({ length: SEATS }, (_, x) => {
     return { label: `${x}`, x, y: 0, category: 1, attributes: 0, besidePrevious: false };
   });
