@@ -19,7 +19,9 @@ type Tier = (typeof TIERS)[number];
 const MEMORY_DISK = "/dev/shm";
 const MEMORY_DISK_BYTES_MIN = 4 * 2 ** 30;
 
-const LATE_HISTORY = pathToFileURL(join(import.meta.dirname, "apps/framework/testing/test/late-history.mjs"));
+const HISTORY_THREADS = pathToFileURL(
+  join(import.meta.dirname, "apps/framework/testing/test/history-threads.mjs"),
+);
 
 export default defineConfig(({ mode }) => {
   const tiers = tiersOf(mode);
@@ -60,7 +62,7 @@ export default defineConfig(({ mode }) => {
         sequence: { sequencer: LongestFirst },
       }),
       pool: "forks",
-      execArgv: [...SHORT_RUN_OPTIONS, `--import=${LATE_HISTORY.href}?seed=${TEST_SEED}`],
+      execArgv: [...SHORT_RUN_OPTIONS, `--import=${HISTORY_THREADS.href}?seed=${TEST_SEED}`],
       // Compiled sources are kept in node_modules from one run to the next, by their content.
       fsModuleCache: true,
       // Files share a worker's modules: none keeps state in them, and loading them for each file takes a fifth longer.
@@ -71,7 +73,7 @@ export default defineConfig(({ mode }) => {
       // Speed is not tested: on a busy machine nothing but a hang fails.
       testTimeout: mode === "fast" ? 120_000 : 900_000,
       hookTimeout: isSlowRun ? 900_000 : 120_000,
-      expect: { poll: { timeout: 50_000, interval: isSlowRun ? 50 : 5 } },
+      expect: { poll: { timeout: isSlowRun ? 240_000 : 50_000, interval: isSlowRun ? 100 : 10 } },
     },
   };
 });
