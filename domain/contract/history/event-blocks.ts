@@ -1,7 +1,6 @@
 import type { ChannelEvents, EventCursor, EventTime, History, KeptEvent, Table } from "../projection.ts";
 import { isAfter } from "./cursor-order.ts";
 
-
 /** Numbers of an account's blocks. Block `end` is the tail: the events after `last`. */
 export interface Span {
   readonly first: number;

@@ -102,7 +102,9 @@ interface Filter {
 /** `GET myFilters`: the filters that bound an account's orders in a market, and not a single order. */
 export async function myFilters({ exchange, parameters }: BinanceRequest): Promise<object> {
   const market = await exchange.marketOf(parameters.required("symbol").toUpperCase());
-  const symbolFilters = filtersOf(market, ORDER_LISTS).filter(({ filterType }) => filterType.startsWith("MAX_"));
+  const symbolFilters = filtersOf(market, ORDER_LISTS).filter(({ filterType }) =>
+    filterType.startsWith("MAX_"),
+  );
   return { exchangeFilters: [], symbolFilters, assetFilters: [] };
 }
 
