@@ -8,6 +8,7 @@ import { CleanClone } from "../../framework/host/test/clean-clone.ts";
 import { operator, rules } from "../../trading/test/share-market.ts";
 import { forkExampleIn } from "./fork-example.ts";
 import { makeLaterRelease, nextVersionOf, UNLUCKY } from "./later-release.ts";
+import { NODE_FLAGS } from "@lockstep/test-kit/processes/program";
 
 const GIT = "git -c user.name=Fork -c user.email=fork@example.org";
 /** Belongs to the development key's principal, who is a customer when it holds seats for it. */
@@ -27,7 +28,8 @@ let clone: CleanClone;
 /** Data of the node that was started last. */
 let data: string;
 const shell = (line: string): Promise<string> => clone.run("sh", "-c", line);
-const cli = (line: string): Promise<string> => shell(`node apps/cli/dist/main.js ${line} --data ${data}`);
+const cli = (line: string): Promise<string> =>
+  shell(`node ${NODE_FLAGS.join(" ")} apps/cli/dist/main.js ${line} --data ${data}`);
 
 async function start(directory: string): Promise<void> {
   data = directory;

@@ -1,4 +1,5 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
@@ -24,12 +25,18 @@ const AFFECTED_TESTS = "apps/ docs/ loadtest/ domain/contract/";
 const FEW_TESTS = "docs/ apps/framework/tools/test/packaging --maxWorkers 1";
 /** It parses every file, and what it finds does not depend on the product. So only the smallest fork runs it. */
 const WITHOUT_ARCHITECTURE = "--exclude docs/test/architecture.test.ts";
+/** It parses every file too, and only folding can change what it finds. */
+const WITHOUT_DISCARDED_ERRORS = "--exclude docs/test/discarded-errors.test.ts";
 const COMMITTER = {
   GIT_AUTHOR_NAME: "Fork",
   GIT_AUTHOR_EMAIL: "fork@example.org",
   GIT_COMMITTER_NAME: "Fork",
   GIT_COMMITTER_EMAIL: "fork@example.org",
 };
+
+/** Both products fold these projects alike, so the theatre fork begins with the trading fork's build of them. */
+const FRAMEWORK_BUILDS = "domain/dist cluster/dist gateway/dist apps/framework/host/dist apps/cli/dist";
+const foldedFramework = join(tmpdir(), `folded-framework-${process.pid}.tar`);
 
 /** The present fork is in `folder`, at the path `clone`. */
 let folder: WorkFolder;
@@ -76,9 +83,11 @@ describe("the trading fork", () => {
   test("starts afresh, and the CLI talks to it", async () => {
     await startAfresh();
     await expectToServe("book BTC-USD", "65010.00");
+    await shell(`tar -cf '${foldedFramework}' --exclude domain/dist/exchange ${FRAMEWORK_BUILDS}`);
   });
 
   checkSources("trading", /stripe|pdfkit|jsqr/);
+  checkFolding("trading");
   // Each check is a whole build, so CI checks only the smaller fork.
   if (TESTED !== "none") checkBuild("trading");
 
@@ -137,9 +146,13 @@ describe("the theatre fork", () => {
   });
 
   checkSources("theatre", /lightweight-charts/);
+  checkFolding("theatre");
 
   test("starts with a rule of its own", async () => {
     await addRuleOf("ticketing");
+    // With these times, the compiler compares each source with the one that it has checked.
+    const outdating = `find ${FRAMEWORK_BUILDS} -name '*.tsbuildinfo' -exec touch -t 200001010000 {} +`;
+    if (existsSync(foldedFramework)) await shell(`tar -xf '${foldedFramework}' && ${outdating}`);
     const output = await startAfresh();
     await expectToServe("shows", "on sale");
     await expectNoLeftovers(output, ["fix", "binance", "customers"]);
@@ -253,12 +266,6 @@ function checkSources(product: string, lacks: RegExp): void {
     expect(await shell("git status --porcelain")).toBe("");
   });
 
-  test.each(ownServiceOf(product))("has only today's rules, and passes lint", async () => {
-    expect(comparisonsIn(product)).toEqual([]);
-    expect(await shell("git ls-files '*/legacy/*' '*/from-release-*' ':!cluster'")).toBe("");
-    await shell("npx oxlint apps domain && npx oxfmt --check apps domain");
-  });
-
   test.each((TESTED ?? product) === product ? [product] : [])("passes its tests", async () => {
     expect(await shell(`npm test -- ${TESTED === product ? AFFECTED_TESTS : ""}`)).toMatch(
       /Test Files .*\d+ passed/,
@@ -267,10 +274,18 @@ function checkSources(product: string, lacks: RegExp): void {
   });
 }
 
+function checkFolding(product: string): void {
+  test("has only today's rules, and passes lint", async () => {
+    expect(comparisonsIn(product)).toEqual([]);
+    expect(await shell("git ls-files '*/legacy/*' '*/from-release-*' ':!cluster'")).toBe("");
+    await shell("npx oxlint apps domain && npx oxfmt --check apps domain");
+  });
+}
+
 /** Adds the tests that need a whole build. @param ownTest that of the fork's own rule, so that one build checks both */
 function checkBuild(product: string, ownTest = ""): void {
   test("compiles, and passes the tests of its manual and its own", async () => {
-    const excluded = product === "framework" ? "" : WITHOUT_ARCHITECTURE;
+    const excluded = product === "framework" ? WITHOUT_DISCARDED_ERRORS : WITHOUT_ARCHITECTURE;
     const output = await shell(`npm test -s -- ${ownTest} ${FEW_TESTS} --reporter verbose ${excluded}`);
     expect(output).toMatch(/Test Files .*\d+ passed/);
     expect(output).toContain(ownTest);

@@ -79,6 +79,7 @@ export class Leavers {
   /** False until an upgrade has activated the versions. */
   #isEncrypting(): boolean {
     const machine = this.cluster.leader?.running?.node.node.applier.machine;
+    // @before customers 3
     const { version = 0 } = machine?.services.find(customers.protocols[0]!.contract.schemaId) ?? {};
     return version >= PERSONAL_DATA && machine!.knowsRetries;
   }
