@@ -102,6 +102,7 @@ test("ten years on, after a restore and with other settings, each document print
   expect(carried).toHaveLength(2);
   // @before ticketing 6
   expect(await documentsOf(office, { paymentId: "1" })).toEqual([]);
+  // @before ticketing 6
   expect(await printed(`/documents${books}`)).toEqual([expect.stringContaining("Early School")]);
   await node.stop();
 
