@@ -53,21 +53,24 @@ describe("the trading fork", () => {
     const [cloning, rest] = splitBefore(page, "npm start");
     const [trying, changing] = splitBefore(rest, "npm run keep -- trading");
     await reader.follow(cloning);
-    // `npm start` has to install what is missing, and to compile from scratch.
+    // `npm start` has to install what is missing, and to compile the applications from scratch.
     await linkInstalled(path(""));
     if (TESTED !== undefined) {
-      // CI's own build has checked the types of these sources.
-      const settings = readFileSync(path("tsconfig.base.json"), "utf8");
-      writeFileSync(
-        path("tsconfig.base.json"),
-        settings.replace('"compilerOptions": {', '$& "noCheck": true,'),
+      // CI's own build has compiled the framework from scratch, and checked the types of the applications.
+      copyCompiled(path(""));
+      await shell(
+        "rm -r $(ls -d apps/*/dist apps/*/*/dist apps/trading/adapters/*/dist loadtest/dist | grep -v apps/framework/host/)",
       );
+      for (const file of repositoryFiles(path(""), "apps/*/tsconfig.json", ":!apps/framework/host")) {
+        const settings = readFileSync(path(file), "utf8");
+        writeFileSync(path(file), settings.replace('"compilerOptions": {', '$& "noCheck": true,'));
+      }
     }
     for (const name of ["commander", "lockstep"]) rmSync(path(`node_modules/${name}`), { recursive: true });
     await reader.follow(trying.replace("npx autocannon", "$& --duration 1"));
     await expectWebUi();
     await reader.stop();
-    await shell("git checkout -q tsconfig.base.json");
+    await shell("git checkout -q apps");
     copyCompiled(path("")); // The start has compiled only the application.
     rmSync(path("apps/trading/dist"), { recursive: true }); // It must compile without the deleted layers.
     await reader.follow(changing);
