@@ -221,6 +221,46 @@ export const layers: readonly Layer[] = [
   },
 ];
 
+/** A service whose earlier versions `keep` folds away in a new fork. */
+export interface VersionedService {
+  readonly name: string;
+  readonly folder: string;
+  /** File with a constant for each feature, whose value is the version that has added it. */
+  readonly versions: string;
+  /** File that states its `version`. */
+  readonly contract: string;
+  /** The only file of its rules that may load a `legacy` folder. */
+  readonly legacyUser: string;
+  /** Other folders whose comments mean this service when they name a version. */
+  readonly described?: readonly string[];
+  /** Its numbers file, if it is a declared service. */
+  readonly numbers?: string;
+}
+
+const versioned = (name: string, legacyUser: string, ...described: string[]): VersionedService => ({
+  name,
+  described,
+  folder: `domain/${name}`,
+  versions: `domain/${name}/${name}-versions.ts`,
+  contract: `domain/${name}/${name}-contract.ts`,
+  legacyUser: `domain/${name}/${legacyUser}`,
+});
+
+const SHARED_SERVICES = [
+  versioned("accounts", "accounts-service.ts", "domain/bank"),
+  versioned("access", "access-service.ts"),
+  versioned("partitions", "partitions.ts"),
+];
+const CUSTOMERS = "apps/trading/adapters/customers";
+const CUSTOMERS_SERVICE: VersionedService = {
+  name: "customers",
+  folder: CUSTOMERS,
+  versions: `${CUSTOMERS}/service/versions.ts`,
+  contract: `${CUSTOMERS}/service/extension.ts`,
+  legacyUser: `${CUSTOMERS}/service/extension.ts`,
+  numbers: `${CUSTOMERS}/service/customers.numbers.json`,
+};
+
 /** A part of Lockstep to which a fork can be reduced. */
 export interface Product {
   /** Folder of the application that `npm start` then runs. */
@@ -231,6 +271,8 @@ export interface Product {
   readonly readme: string;
   /** What `npm run test:product` runs, in under a minute: files of any tier, and folders for their fast tier. */
   readonly tests: readonly string[];
+  /** Its own service is the first. */
+  readonly services: readonly VersionedService[];
 }
 
 export const products: Readonly<Record<string, Product>> = {
@@ -238,6 +280,11 @@ export const products: Readonly<Record<string, Product>> = {
     application: "apps/trading",
     description: "An exchange on a replicated, durable log.",
     readme: "apps/trading/README.md",
+    services: [
+      versioned("exchange", "trading/trading.ts", "apps/trading"),
+      CUSTOMERS_SERVICE,
+      ...SHARED_SERVICES,
+    ],
     tests: [
       "domain/exchange",
       ...within(
@@ -252,6 +299,7 @@ export const products: Readonly<Record<string, Product>> = {
     application: "apps/theatre",
     description: "A ticket office on a replicated, durable log.",
     readme: "apps/theatre/README.md",
+    services: [versioned("ticketing", "office/office.ts", "apps/theatre"), ...SHARED_SERVICES],
     tests: [
       "domain/ticketing",
       "domain/ticketing/test/ticketing-oracle.thorough.test.ts",
@@ -267,6 +315,7 @@ export const products: Readonly<Record<string, Product>> = {
     application: "apps/examples/counter",
     description: "Deterministic services on a replicated, durable log.",
     readme: "apps/framework/host/README.md",
+    services: [],
     tests: ["apps/examples/counter"],
   },
 };

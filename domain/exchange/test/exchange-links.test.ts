@@ -116,8 +116,8 @@ describe("a bracket", () => {
     exchange
       .by(alice, "PlaceBracket", { ...bracket, priceTicks: 102 })
       .replies("BracketPlaced", { status: OrderStatus.Filled, executedLots: 10 });
-    const { orders } = exchange.ask(alice, "OpenOrders").reply as unknown as { orders: object[] };
-    expect(orders).toMatchObject([
+    const { orders } = exchange.ask(alice, "OpenOrders").reply as unknown as { orders: { status: number }[] };
+    expect(orders.toSorted((one, other) => one.status - other.status)).toMatchObject([
       { priceTicks: 103, status: OrderStatus.Open, remainingLots: 10 },
       { triggerPriceTicks: 97, status: OrderStatus.Waiting, remainingLots: 10 },
     ]);

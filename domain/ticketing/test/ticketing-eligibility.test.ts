@@ -272,6 +272,7 @@ test("every command of customers is one of those ways, or adds no place", () => 
   expect(unlisted.sort()).toEqual(addingNone.sort());
 });
 
+// @before ticketing 9
 test("before version 6, a resale after closing skips the limit and bot protection", () => {
   const resale = ways.find(({ command }) => command === "BuyOffer")!;
   expect(attempt(resale, "Closed", "limit", STRICT_LIMITS - 1)).toBe("accepted");
@@ -307,6 +308,7 @@ describe.each(Object.entries(cardPayments))("the card payment for %s", (_, reque
     },
   );
 
+  // @before ticketing 9
   test("exceeds the limit before version 6", () => {
     expect(arrive("OnSale", 0, STRICT_LIMITS - 1)).toEqual([PaymentStatus.Bought, limit + 1]);
   });
@@ -372,19 +374,20 @@ describe.each([STRICT_LIMITS - 1, STRICT_LIMITS])(
   },
 );
 
-test.each([REJECTED_SHOW_CHANGES - 1, REJECTED_SHOW_CHANGES])(
-  "a rejected change of a show serves the waiting list only before version 6 (%i)",
-  (version) => {
-    const theatre = new Theatre(version);
-    const holdId = theatre.hold(ben, { seatCount: 4 }, operator);
-    theatre.send("JoinWaitingList", { ...forAnn, seatCount: 2, category: 2 });
-    const ticketId = theatre.sell(ann);
-    theatre.must("ReleaseHold", { holdId });
-    expect(theatre.annsCount).toBe(1); // An offer would exceed her limit.
-    theatre.send("TransferTickets", { toAccountId: ben, tickets: [{ ticketId }] });
-    expect(theatre.send("ChangeShow", { showId, holdDurationUs: 0 }, operator).message).toBe(
-      "DurationOutOfRange",
-    );
-    expect(theatre.annsCount).toBe(version >= REJECTED_SHOW_CHANGES ? 0 : 2);
-  },
-);
+test.each([
+  // @before ticketing 6
+  REJECTED_SHOW_CHANGES - 1,
+  REJECTED_SHOW_CHANGES,
+])("a rejected change of a show does not serve the waiting list since version 6 (case %#)", (version) => {
+  const theatre = new Theatre(version);
+  const holdId = theatre.hold(ben, { seatCount: 4 }, operator);
+  theatre.send("JoinWaitingList", { ...forAnn, seatCount: 2, category: 2 });
+  const ticketId = theatre.sell(ann);
+  theatre.must("ReleaseHold", { holdId });
+  expect(theatre.annsCount).toBe(1); // An offer would exceed her limit.
+  theatre.send("TransferTickets", { toAccountId: ben, tickets: [{ ticketId }] });
+  expect(theatre.send("ChangeShow", { showId, holdDurationUs: 0 }, operator).message).toBe(
+    "DurationOutOfRange",
+  );
+  expect(theatre.annsCount).toBe(version >= REJECTED_SHOW_CHANGES ? 0 : 2);
+});

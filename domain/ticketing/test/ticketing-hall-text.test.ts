@@ -149,6 +149,7 @@ test("a row with one number could have one seat or as many, and is rejected", ()
   expect(seatsOf(host, 1)).toBe("|A12");
 });
 
+// @before ticketing 9
 test("version 2 reads an area as when its log was written", () => {
   const host = new BoxOfficeHost().activate(2);
   build("Gallery, category 3, 1,200 places", host);
@@ -224,6 +225,7 @@ test.each([
   "A: 1,2,,3,4",
 ])("the empty cell between the seats of %j is an aisle since version 5", (row) => {
   expect(readHallText(`Stalls\n${row}`)).toEqual(readHallText("Stalls\nA: 1-2 | 3-4"));
+  // @before ticketing 5
   expect(readHallText(`Stalls\n${row}`, 4)).toEqual(readHallText("Stalls\nA: 1-4"));
 });
 
@@ -237,6 +239,7 @@ test.each([
   "Grand total, 240 places",
 ])("a spreadsheet's line %j makes no seats since version 6", (line) => {
   expect(readHallText(`Stalls\nA\t1\t2\n${line}`)).toMatchObject({ value: 3 });
+  // @before ticketing 6
   expect(readHallText(`Stalls\nA\t1\t2\n${line}`, 5)).toBeInstanceOf(Array);
 });
 
@@ -256,6 +259,7 @@ test.each([
   "A: 12 bis 14 15",
 ])("the seat with letters in %j begins no range since version 9", (row) => {
   expect(readHallText(`Stalls\n${row}`)).toMatchObject({ value: 2 });
+  // @before ticketing 9
   expect(readHallText(`Stalls\n${row}`, 8)).toBeInstanceOf(Array);
 });
 
@@ -263,6 +267,7 @@ test.each(["A\t11\t12\t13C\t14H", "A: 9W 7c", "A y B: 1-4", "B;1;2;3\nC: 1-4"])(
   "%j, which made other seats or rows than it means, is rejected since version 9",
   (row) => {
     expect(readHallText(`Stalls\nZ: 1-4\n${row}`)).toMatchObject({ value: 3 });
+    // @before ticketing 9
     expect(readHallText(`Stalls\nZ: 1-4\n${row}`, 8)).toBeInstanceOf(Array);
   },
 );
@@ -271,6 +276,7 @@ test.each(["Filas A a C", "Filas A a B, C", "A al C", "A..C"])(
   "%s are three rows since version 9",
   (rows) => {
     expect(readHallText(`Patio\n${rows}: 1 a 10`)).toEqual(readHallText("Patio\nA-C: 1-10"));
+    // @before ticketing 9
     expect(readHallText(`Patio\n${rows}: 1 a 10`, 8)).not.toEqual(readHallText("Patio\nA-C: 1-10"));
   },
 );
@@ -279,6 +285,7 @@ test.each(["A;1;2;3;;4", "A 1-20", "A,1,2,3"])(
   "the row %j is blamed, not its section, since version 9",
   (row) => {
     expect(readHallText(`Stalls\n${row}`)).toMatchObject({ value: 2 });
+    // @before ticketing 9
     expect(readHallText(`Stalls\n${row}`, 8)).toMatchObject({ value: 1 });
   },
 );

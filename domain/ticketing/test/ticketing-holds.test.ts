@@ -20,11 +20,13 @@ import {
   freePlaces,
   reply,
 } from "./ticketing-office.ts";
+import { DISCREET_REJECTIONS, FOUND_SEATS, LARGER_VENUES } from "../ticketing-versions.ts";
+import { seatsPerHoldMax } from "../ticketing-limits.ts";
 
 describe("holding", () => {
   test("picked seats are held until a deadline, and all customers see it", () => {
     const host = given();
-    expect(holdSeats(host, [1, 0])).toEqual([
+    expect(holdSeats(host, [1, 0])).toMatchObject([
       {
         message: "HoldPlaced",
         holdId: 1,
@@ -85,6 +87,13 @@ describe("holding", () => {
     expect(drawing(host)).toBe("............");
   });
 
+  test("a hold cannot have more seats than the hall, or than its limit", () => {
+    const host = given({ accountSeatsMax: 100 }).activate(LARGER_VENUES);
+    expect(holdBest(host, 33)[0]).toEqual({ message: "SoldOut", value: 12 });
+    expect(reply(holdBest(host, seatsPerHoldMax + 1))).toBe("CountOutOfRange");
+  });
+
+  // @before ticketing 2
   test("more seats than a hold may have are rejected", () => {
     const host = given({ accountSeatsMax: 100 });
     expect(holdBest(host, 33)[0]).toEqual({ message: "CountOutOfRange", value: 33 });
@@ -189,7 +198,9 @@ describe("best available", () => {
     const host = given();
     expect(holdBest(host, 8, { together: Together.Row })[0]).toEqual({ message: "NotTogether", value: 12 });
     expect(holdBest(host, 8)[0]).toMatchObject({ seatCount: 8, amount: 8 * seatPrice });
+    // @before ticketing 2
     expect(drawing(host)).toBe("hhhhhhhh....");
+    expect(drawing(host)).toMatch(/^h{6}\.*hh\.*$/);
   });
 
   test("a party gets no seats if fewer are free than it needs", () => {
@@ -213,7 +224,12 @@ describe("best available", () => {
   });
 
   test("a category that has no free seats together is rejected", () => {
+    // @before ticketing 2
     expect(holdBest(given(), 1, { category: 2 })[0]).toEqual({ message: "NotTogether", value: 12 });
+    expect(holdBest(given().activate(FOUND_SEATS), 1, { category: 2 })[0]).toEqual({
+      message: "SoldOut",
+      value: 0,
+    });
   });
 });
 
@@ -309,7 +325,10 @@ describe("a deadline", () => {
     const host = given({ extensionUs: 0 });
     const [{ holdId }] = holdSeats(host, [0, 1]);
     expect(reply(host.send("ExtendHold", { holdId }, customer(2)))).toBe("NotExtendable");
+    // @before ticketing 2
     expect(reply(host.send("ExtendHold", { holdId }, customer(3)))).toBe("NotOwner");
+    host.activate(DISCREET_REJECTIONS);
+    expect(reply(host.send("ExtendHold", { holdId }, customer(3)))).toBe("UnknownHold");
   });
 });
 
@@ -350,6 +369,7 @@ describe("each pending hold ends once", () => {
     }
   });
 
+  // @before ticketing 2
   test("a customer cannot change another customer's hold", () => {
     const host = given();
     const [{ holdId }] = holdSeats(host, [0, 1]);

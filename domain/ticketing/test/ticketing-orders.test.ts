@@ -178,6 +178,7 @@ test.each([
   } else request(host, [holdId]);
   const pay = (amount: number): Message[] => host.send("PayOrder", { orderId: 1, way, amount }, clerk);
   expect(order(host, 1)).toMatchObject({ dueAmount: 2 * seatPrice, holds: [{ holdId }] });
+  // @before ticketing 5
   expect(reply(pay(seatPrice))).toBe("PriceChanged");
   expect(pay(2 * seatPrice).find(({ message }) => message === "ReceiptIssued")).toMatchObject({
     way,
@@ -275,6 +276,7 @@ test("the activation makes an order of each earlier purchase, gift, invoice and 
   expect(emails(host)).toMatchObject([{ kind: "money-back", orderId: 1, showId: 8, ...anna }]);
 });
 
+// @before ticketing 9
 test("the activation publishes a large season in steps, each ticket once", () => {
   const host = theatre(3);
   host.send("ChangeCapacity", { showId: 7, sectionNumber: 2, capacity: 2_200 });

@@ -217,6 +217,7 @@ test("guests of a cancelled show that paid at the window come for their money, o
   host.send("CancelShow", { showId: 7 });
   expect([money(host, payee), money(host, 2)]).toEqual([2_100, customerMoney]);
   expect(host.send("ShowReport", { showId: 7 })[0]).toMatchObject({
+    // @before ticketing 9
     paidAmount: 0,
     refundedCount: 2,
     owedCount: 2,

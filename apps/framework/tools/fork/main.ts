@@ -29,6 +29,10 @@ const program = new Command("npm run keep --")
     "--name <name>",
     "name of your venue, for the web UI, the API reference, emails, the README and the package",
   )
+  .option(
+    "--with-past",
+    "keep the rules of earlier versions, to open data that has run them; later runs remember it",
+  )
   .addHelpText("after", `\nParts:\n${tableOf(Object.keys(options) as Option[])}`)
   .action(run);
 try {
@@ -40,9 +44,13 @@ try {
 }
 
 function run(name: string, choices: Choices): void {
-  const { deleted, without, added, edited } = keep(repositoryRoot, name, choices);
+  const { deleted, without, added, oldestVersions, edited } = keep(repositoryRoot, name, choices);
   for (const [command, ...args] of [
     ["npm", "install", "--no-audit", "--no-fund", "--prefer-offline", "--loglevel=error"], // Removes packages, also from the lock file.
+    // Folding may leave only the types of an import in use.
+    ...(edited.length > 0
+      ? [["node_modules/.bin/oxlint", "--fix", "-A", "all", "-D", "consistent-type-imports", ...edited]]
+      : []),
     ["node_modules/.bin/oxfmt", "package.json", "**/package.json", "**/tsconfig*.json", ...edited],
   ]) {
     const { status } = spawnSync(command, args, {
@@ -54,9 +62,13 @@ function run(name: string, choices: Choices): void {
   const folders = deleted.filter((path) => extname(path) === "");
   const files = deleted.length - folders.length;
   const offered = optionsOf(name).filter((option) => !without.includes(option));
+  const versions = Object.entries(oldestVersions ?? {}).map((entry) => entry.join(" "));
   const paragraphs = [
     `Kept ${name}${without.length > 0 ? `, without ${without.join(", ")}` : ""}. ` +
       `Deleted: ${[...folders, ...(files > 0 ? [`single files: ${files}`] : [])].join(", ") || "nothing"}`,
+    ...(versions.length > 0
+      ? [`This fork begins with these versions, and opens no data of earlier ones: ${versions.join(", ")}.`]
+      : []),
     ...added.flatMap((option) => options[option].warning ?? []),
     ...(offered.length > 0
       ? [`To delete more, run it again with --without and any of these:\n${tableOf(offered)}`]

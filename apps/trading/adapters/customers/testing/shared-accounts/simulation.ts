@@ -39,18 +39,20 @@ interface Person extends Customer {
   readonly recallable: number[];
 }
 
-/** Plays one seed, a third of them from the versions of release 5. It is repeated with restarts from snapshots. */
+/** Plays one seed, and repeats it with restarts from snapshots. A third of the seeds begin in version 5 of the ledger. */
 export function simulateSharedAccounts(random: Random, judge: Judge): void {
   const isUpgraded = random.chance(1 / 3);
   scenario(
     (steps) => {
       const run = new Run(steps, random, judge);
+      // @before exchange 7
       if (isUpgraded) run.upgrade();
       run.play();
     },
     {
       variants: ["snapshots"],
       snapshotSteps: random.between(300, 600),
+      // @before exchange 7
       ...(isUpgraded && { versions: RELEASED }),
     },
   );
