@@ -8,11 +8,11 @@ let runCount = 0;
 os.setPriority = () => {}; // Each run would lower it further.
 process.setMaxListeners(0); // Each run waits for the exit.
 
-threads.parentPort.on("message", async ({ path, workerData, port }) => {
+threads.parentPort.on("message", ({ path, workerData, port }) => {
   const anew = `?run=${++runCount}`;
   threads.workerData = { ...workerData, mainModule: workerData.mainModule + anew };
   threads.parentPort = port;
   process.exit = () => port.postMessage("exit");
   syncBuiltinESMExports();
-  await import(pathToFileURL(path).href + anew);
+  void import(pathToFileURL(path).href + anew);
 });
