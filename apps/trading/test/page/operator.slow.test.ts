@@ -231,7 +231,9 @@ describe.skipIf(!hasBrowser)("the operator's screen", () => {
     await form.getByLabel("Stop loss").fill("64000");
     await form.getByRole("button", { name: "Buy 0.01 BTC" }).click();
     await form.getByText(/^Bought 0\.01 BTC .* but without take profit/).waitFor();
-    const cancel = (await page.getByRole("tabpanel").getByRole("button", { name: "Cancel" }).boundingBox())!;
+    const buttons = page.getByRole("tabpanel").getByRole("button", { name: "Cancel" });
+    await expect.poll(() => buttons.count()).toBe(1); // The list may be drawn a frame after the reply.
+    const cancel = (await buttons.boundingBox())!;
     const list = (await page.getByRole("tabpanel").boundingBox())!;
     expect(cancel.x + cancel.width).toBeLessThanOrEqual(list.x + list.width);
     await page.getByRole("tabpanel").getByRole("cell", { name: "0.01", exact: true }).click({ trial: true });
