@@ -10,7 +10,7 @@ import { withoutMentions } from "./mentions.ts";
 import { repositoryFiles } from "./repository-files.ts";
 
 /** A recorded log begins in the version, or with the versions of the release, that its name has. */
-const RECORDED_LOG = /\/recorded\/(?:.*\/from-release|version)-(\d+)\.[\w.]+$/;
+const RECORDED_LOG = /\/(?:recorded\/version|from-release)-(\d+)\.[\w.]+$/;
 
 /**
  * Decides with which versions a fork begins. Only a new fork without data can choose: all others stay with what they have.
@@ -83,9 +83,10 @@ export function foldedPast(
 
 /** Gives an SBE schema the descriptions that its folded contract generates. A unit follows them in brackets. */
 function withoutOldDescriptions(schema: string, oldest: number): string {
-  return schema.replaceAll(/(?<= description=")[^"]*?\bversion \d[^"]*?(?=( \([^"()]*\))?")/g, (text) =>
-    withoutOldDescription(text, oldest),
-  );
+  return schema.replaceAll(/(?<= description=")[^"]*/g, (text) => {
+    const words = [text.replace(/ \([^()]*\)$/, ""), text].find((each) => /\bversion \d/.test(each));
+    return words === undefined ? text : withoutOldDescription(words, oldest) + text.slice(words.length);
+  });
 }
 
 /** A declaration that lacks a part of its released outline would count as the draft of another version. */

@@ -8,13 +8,13 @@ import { withoutOldDescription, withoutOldRemarks, withoutSince } from "./remark
  */
 export function withoutOldComments(module: Module, oldest: number, goneNames: ReadonlySet<string>): string {
   const edits = blocksOf(module).flatMap((block): Edit[] => {
-    const lines = block.text.replace(/^\/\*+ ?|\s*\*\/$/g, "").replaceAll(/^ *(\*|\/\/) ?/gm, "");
+    const lines = block.text.replace(/^\/\*+ ?|(?<!\s)\s*\*\/$/g, "").replaceAll(/^ *(\*|\/\/) ?/gm, "");
     const left = withoutOldRemarks(lines, oldest, goneNames);
     if (left === lines) return [];
     if (left !== "") {
       return [{ ...block, text: commentOf(wrapped(left), block.text, indentAt(module.text, block.start)) }];
     }
-    const [space] = /\n? *$/.exec(module.text.slice(Math.max(0, block.start - 80), block.start))!;
+    const [space] = /(\n|(?<! )) *$/.exec(module.text.slice(Math.max(0, block.start - 80), block.start))!;
     return [{ start: block.start - space.length, end: block.end, text: "" }];
   });
   return edited(module.text, edits);

@@ -95,7 +95,9 @@ function resultOf(operator: string, version: number, oldest: number): boolean | 
 function storedSince(node: CallExpression, module: Module, past: Past): Edit | undefined {
   const [version, field] = node.arguments;
   if (nameOf(node.callee) !== "since" || pastVersion(version, past, true) === undefined) return undefined;
-  const isOfSnapshots = /\bsince\b[^;]*stored-entity(\.ts)?";/.test(module.text);
+  const isOfSnapshots = module.text
+    .split(";")
+    .some((statement) => /stored-entity(\.ts)?"$/.test(statement) && /\bsince\b/.test(statement));
   return isOfSnapshots ? replacing(node, module.textOf(field)) : undefined;
 }
 

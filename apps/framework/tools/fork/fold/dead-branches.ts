@@ -64,10 +64,7 @@ function spread(node: Node, argument: Node, module: Module): Edit | undefined {
     const { expression } = argument;
     if (valueOf(expression) === false) return module.removing(node);
     if (expression.type !== "ObjectExpression" && expression.type !== "ArrayExpression") return undefined;
-    const entries = module
-      .textOf(expression)
-      .slice(1, -1)
-      .replace(/,?\s*$/, "");
+    const entries = module.textOf(expression).slice(1, -1).trimEnd().replace(/,$/, "");
     return entries === "" ? module.removing(node) : replacing(node, entries);
   }
   return valueOf(argument) === false ? module.removing(node) : undefined;

@@ -89,7 +89,7 @@ export class Module {
   /** Lists the comments on the lines directly above a node. */
   commentsAbove(node: Span): Comment[] {
     const above = this.comments.findLast(({ end }) => end <= node.start);
-    if (above === undefined || !/^ *\n? *$/.test(this.text.slice(above.end, node.start))) return [];
+    if (above === undefined || !/^ *(\n *)?$/.test(this.text.slice(above.end, node.start))) return [];
     const indent = this.text.slice(this.text.lastIndexOf("\n", above.start) + 1, above.start);
     // The comment at the top of a file is about the file.
     const isHeading = above.start === 0 && this.text.startsWith("import", node.start);
@@ -107,7 +107,7 @@ export class Module {
     }
     if (/^(If|For\w*|While)Statement$/.test(parent.type)) return replacing(node, "{}");
     const start = this.commentsAbove(node).at(0)?.start ?? node.start;
-    const [before] = /\n? *$/.exec(this.text.slice(Math.max(0, start - 80), start))!;
+    const [before] = /(\n|(?<! )) *$/.exec(this.text.slice(Math.max(0, start - 80), start))!;
     const [after] = /^,?( *\/\/.*)?/.exec(this.text.slice(node.end))!;
     return { start: start - before.length, end: node.end + after.length, text: "" };
   }

@@ -1,7 +1,7 @@
-const SENTENCE_END = /(?<=[.?]\)?)(?=\s+[\p{Lu}`(@])|(?=\s+@)/u;
+const SENTENCE_END = /(?<=[.?]\)?)(?=\s+[\p{Lu}`(@])|(?<!\s)(?=\s+@)/u;
 /** "Since version 4, …" and "… from version 9 on" introduce what holds today. */
 const SINCE =
-  /^(\s*)([Ss]ince|[Ff]rom)\s+version\s+(\d+)(?:\s+on)?,\s+(\S)|[,;]?\s+(?:since|from)\s+version\s+(\d+)(?:\s+on)?(?=[.;:,]| \(|$)/;
+  /^(\s*)([Ss]ince|[Ff]rom)\s+version\s+(\d+)(?:\s+on)?,\s+(\S)|[,;]?(?<!\s)\s+(?:since|from)\s+version\s+(\d+)(?:\s+on)?(?=[.;:,]| \(|$)/;
 /** An extension counts its own versions. */
 const VERSION = /\bversions?\s+(\d+)\b(?!\s+of\s+the\s+extension)/gi;
 

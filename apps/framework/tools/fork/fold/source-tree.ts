@@ -59,7 +59,7 @@ export class SourceTree {
       Array.from(this.texts.get(path)!.matchAll(IMPORT), ([, names, namespace, source, loaded]) => ({
         from: this.resolve(source ?? loaded, path),
         names:
-          names?.match(/(?<=^|,)\s*(type )?\w+/g)?.map((each) => /\w+$/.exec(each)![0]) ??
+          names?.match(/(?<=^|,)\s*(type )?\w+/g)?.map((each) => each.split(/\s/).at(-1)!) ??
           (names === undefined ? ["*"] : []),
         namespace,
       })),
@@ -69,7 +69,10 @@ export class SourceTree {
   /** Counts how often a file has each name outside of comments and strings. */
   wordsOf(path: string): ReadonlyMap<string, number> {
     return this.words.getOrInsertComputed(path, () => {
-      const code = (this.texts.get(path) ?? "").replaceAll(/"(?:[^"\\\n]|\\.)*"|\/\/.*|\/\*[^]*?\*\//g, "");
+      const code = (this.texts.get(path) ?? "").replaceAll(
+        /"(?:[^"\\\n]|\\.)*("?)|\/\/.*|\/\*[^]*?(\*\/|$)/g,
+        (text, quote, end) => (quote === "" || end === "" ? text : ""),
+      );
       const counts = new Map<string, number>();
       for (const word of code.match(/\w+/g) ?? []) counts.set(word, (counts.get(word) ?? 0) + 1);
       return counts;

@@ -52,7 +52,10 @@ export function deleteUnusedMembers(tree: SourceTree, before: SourceTree, folder
   const rarer = new Set([...tree.changed].flatMap((path) => lostWords(path, tree, before)));
   for (const [path, text] of tree.texts) {
     if (!folders.some((folder) => path.startsWith(`${folder}/`))) continue;
-    const members = text.match(/(?<=^ {2}(?:(?:protected|readonly|get) )*)\w+(?=[(:])/gm) ?? [];
+    const members = Array.from(
+      text.matchAll(/^ {2}(?:(?:protected|readonly|get) )*(\w+)[(:]/gm),
+      ([, name]) => name,
+    );
     // Handlers are called by their names, which no source needs to have.
     const unused = members.filter((name) => rarer.has(name) && !/^on[A-Z]/.test(name) && tree.hasOnce(name));
     if (unused.length === 0) continue;

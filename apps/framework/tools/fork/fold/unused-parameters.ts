@@ -56,7 +56,7 @@ function unusedParameterIn(module: Module): Parameter | undefined {
       const isUnused =
         parameter.type === "TSParameterProperty"
           ? parameter.accessibility === "private" &&
-            !new RegExp(`this\\.${name}\\b|\\b${name}\\b[\\w\\s,]*} = this;`).test(module.text) &&
+            !readsMember(module.text, name) &&
             !isUsed(target, owner, module)
           : !isUsed(target, owner, module);
       if (isUnused && !/^(_|this$)/.test(name)) return { owner, index, name };
@@ -114,12 +114,15 @@ function idOf(owner: Node, module: Module): Node | undefined {
   return around.kind === "constructor" ? idOf(module.parentOf(module.parentOf(around)), module) : around.key;
 }
 
+function readsMember(text: string, name: string): boolean {
+  const destructured = text.match(/\{[^{}]*\} = this;/g) ?? [];
+  return new RegExp(`this\\.${name}\\b`).test(text) || new RegExp(`\\b${name}\\b`).test(destructured.join());
+}
+
 function declarationsOf(method: string, tree: SourceTree): number {
-  const declaration = new RegExp(
-    `^ +(?:(?:protected|private|override|async) )*${method}\\??\\([^;]*?\\): `,
-    "gm",
-  );
-  return tree.having(method).flatMap((path) => tree.texts.get(path)!.match(declaration) ?? []).length;
+  const declaration = new RegExp(`^ +(?:(?:protected|private|override|async) )*${method}\\??\\([^;]*`, "gm");
+  const statements = tree.having(method).flatMap((path) => tree.texts.get(path)!.match(declaration) ?? []);
+  return statements.filter((text) => text.includes("): ")).length;
 }
 
 function undocumenting({ owner, name }: Parameter, module: Module): Edit[] {
@@ -127,7 +130,7 @@ function undocumenting({ owner, name }: Parameter, module: Module): Edit[] {
   while (/^(Method|Variable|ExportNamed)/.test(module.parentOf(declaration).type)) {
     declaration = module.parentOf(declaration);
   }
-  const tag = new RegExp(`(\\n *\\*)? @param ${name} [^@]*?(?=(\\n *\\*)? @|\\s*\\*/)`);
+  const tag = new RegExp(`(\\n *\\*)? @param ${name} [^@]*?(?=(\\n *\\*)? @|(?<!\\s)\\s*\\*/)`);
   return module.commentsAbove(declaration).map((comment) =>
     replacing(
       comment,
